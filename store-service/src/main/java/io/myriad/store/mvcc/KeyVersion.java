@@ -154,10 +154,7 @@ public final class KeyVersion {
 
     /** The {@code mvccpb.KeyValue} without its value. */
     public byte[] withoutValue(boolean withLease) {
-        return withoutValue(bytes(), withLease);
-    }
-
-    private static byte[] withoutValue(byte[] now, boolean withLease) {
+        byte[] now = bytes();
         int head = now.length;
         long lease = 0;
         WireReader reader = new WireReader(now);
@@ -255,15 +252,24 @@ public final class KeyVersion {
 
     /** What stays in memory of a key-value whose value is stored elsewhere; the key-value itself if its value is too short for that. */
     public static byte[] reference(byte[] keyValue) {
-        int valueLength = valueLength(keyValue);
-        int saved = saving(valueLength);
-        if (saved == 0) {
-            return keyValue;
+        byte[] reference = reference(keyValue, keyValue.length);
+        return reference == null ? keyValue : reference;
+    }
+
+    /** The same of the key-value at the beginning of an array; null if its value is too short. */
+    static byte @Nullable [] reference(byte[] keyValue, int length) {
+        WireReader reader = new WireReader(keyValue, 0, length);
+        while (reader.next() && isWhole(keyValue)) {
+            if (reader.fieldNumber() == 5 && saving(reader.length()) > 0) {
+                byte[] rest = Arrays.copyOf(keyValue, length - saving(reader.length()));
+                rest[0] = EVICTED_KEY_TAG;
+                int behindValue = length - reader.end();
+                System.arraycopy(keyValue, reader.end(), rest, reader.fieldOffset(), behindValue);
+                Wire.putVarintField(rest, reader.fieldOffset() + behindValue, VALUE_LENGTH_FIELD, reader.length());
+                return rest;
+            }
         }
-        byte[] rest = Arrays.copyOf(withoutValue(keyValue, true), keyValue.length - saved);
-        rest[0] = EVICTED_KEY_TAG;
-        Wire.putVarintField(rest, rest.length - Wire.varintFieldSize(valueLength), VALUE_LENGTH_FIELD, valueLength);
-        return rest;
+        return null;
     }
 
     /** Length of the key-value that a reference is kept of. */

@@ -1,5 +1,6 @@
 package io.myriad.store.mvcc;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class MvccStore implements RevisionStore {
     private final Latest latest = new Latest();
     private final AtomicInteger pins = new AtomicInteger();
     private final CompactedVersions compacted = new CompactedVersions();
+    private final RemainingCounts remainingCounts = new RemainingCounts();
     private long revision = FIRST_REVISION;
     private Footprint.Sum sum = new Footprint.Sum();
     private volatile Footprint footprint = sum.toFootprint();
@@ -92,6 +94,10 @@ public final class MvccStore implements RevisionStore {
 
     ValueCache values() {
         return values;
+    }
+
+    RemainingCounts remainingCounts() {
+        return remainingCounts;
     }
 
     @Override
@@ -229,12 +235,11 @@ public final class MvccStore implements RevisionStore {
     }
 
     /**
-     * Builds a store from versions read from disk. They are linked by another thread while the next ones are read. That
-     * thread is one batch behind at most, as values that memory has no room for are dropped there.
+     * Builds a store from versions read from disk. They are linked by another thread, at most one batch behind, while the
+     * next ones are read.
      */
     public static final class Loader {
         private static final int BATCH_VERSIONS = 4_096;
-        private static final int BATCH_BYTES = 4 << 20;
 
         private final VersionChains chains = new VersionChains();
         private final EventLog events = new EventLog();
@@ -246,7 +251,8 @@ public final class MvccStore implements RevisionStore {
         private long bytesToLeaveOut;
         private final Footprint.Sum footprint = new Footprint.Sum();
         private List<KeyVersion> batch = new ArrayList<>(BATCH_VERSIONS);
-        private int batchBytes;
+        /** Values that are left out get no further than here. */
+        private byte[] scratch = new byte[0];
         private CompletableFuture<Void> linked = CompletableFuture.completedFuture(null);
 
         /** For a store that keeps everything in memory. */
@@ -274,19 +280,29 @@ public final class MvccStore implements RevisionStore {
         }
 
         /** Adds the next version; versions come in the order of their revisions. */
-        public void add(byte[] keyValue, long modRevision, int subRevision, boolean tombstone) {
-            add(KeyVersion.restored(keyValue, modRevision, subRevision, tombstone), keyValue.length);
+        public void add(ByteBuffer keyValue, long modRevision, int subRevision, boolean tombstone) {
+            int length = keyValue.remaining();
+            if (scratch.length < length) {
+                scratch = new byte[length];
+            }
+            keyValue.get(scratch, 0, length);
+            byte[] reference = bytesToLeaveOut > 0 ? KeyVersion.reference(scratch, length) : null;
+            if (reference == null) {
+                add(KeyVersion.restored(Arrays.copyOf(scratch, length), modRevision, subRevision, tombstone));
+            } else {
+                bytesToLeaveOut -= length - reference.length;
+                addReference(reference, modRevision, subRevision);
+            }
         }
 
         /** Adds the next version, of whose key-value only a {@link KeyVersion#reference} was kept. */
         public void addReference(byte[] reference, long modRevision, int subRevision) {
-            add(KeyVersion.referred(reference, modRevision, subRevision, values), reference.length);
+            add(KeyVersion.referred(reference, modRevision, subRevision, values));
         }
 
-        private void add(KeyVersion version, int bytes) {
+        private void add(KeyVersion version) {
             batch.add(version);
-            batchBytes += bytes;
-            if (batch.size() == BATCH_VERSIONS || batchBytes >= BATCH_BYTES) {
+            if (batch.size() == BATCH_VERSIONS) {
                 linkBatch();
             }
         }
@@ -294,19 +310,14 @@ public final class MvccStore implements RevisionStore {
         private void linkBatch() {
             List<KeyVersion> versions = batch;
             batch = new ArrayList<>(BATCH_VERSIONS);
-            batchBytes = 0;
             linked.join();
             linked = CompletableFuture.runAsync(() -> versions.forEach(this::link));
         }
 
         private void link(KeyVersion version) {
-            int value = version.saving();
-            footprint.add(version.size(), value);
+            footprint.add(version.size(), version.saving());
             if (!version.isWhole()) {
                 values.cameWithout(version);
-            } else if (bytesToLeaveOut > 0 && value > 0) {
-                values.leaveOut(version);
-                bytesToLeaveOut -= value;
             }
             chains.add(version);
             if (version.modRevision() >= compactedRevision) {

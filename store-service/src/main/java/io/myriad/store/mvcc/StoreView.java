@@ -69,13 +69,18 @@ public final class StoreView implements ReadView {
     }
 
     private RangeResult rangePast(RangeQuery query) {
-        RangeReader reader = new RangeReader(query, false, query.revision(), true, store.values());
+        long known = store.remainingCounts().of(query);
+        boolean counts = known == RemainingCounts.UNKNOWN;
+        RangeReader reader = new RangeReader(query, false, query.revision(), counts, store.values());
         tree.visit(query.keys(), reader);
         // Compaction cuts chains while they are being walked: what was read counts only if it was still there at the end.
         RevisionStatus after = status(query.revision());
-        return after == RevisionStatus.AVAILABLE
-                ? reader.result(revision, reader.count())
-                : RangeResult.unavailable(after, revision);
+        if (after != RevisionStatus.AVAILABLE) {
+            return RangeResult.unavailable(after, revision);
+        }
+        RangeResult result = reader.result(revision, counts ? reader.count() : known);
+        store.remainingCounts().remember(query, result);
+        return result;
     }
 
     private RangeResult rangeCurrent(RangeQuery query) {

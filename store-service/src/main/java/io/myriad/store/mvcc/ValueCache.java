@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * checkpoint's thread. Reading a value sets its bit. An evicted value is cached again when it is read a second time
  * before the hand has passed, so that a full scan does not evict frequently used values. Writes are not affected.
  *
+ * <p>If more was written since the last checkpoint than the whole cache holds, the hand would have to pass all keys to find
+ * it. Those values are therefore evicted first, in the order in which they were written, unless they have been read.
+ *
  * <p>The clock algorithm approximates LRU: Corbató, A Paging Experiment with the Multics System (1968).
  *
  * <p>Threads: {@link #load} and {@link #read} are thread-safe; {@link #evict} is for one thread at a time, while
@@ -39,6 +42,8 @@ final class ValueCache {
     /** What may come back before the hand moves again. */
     private final AtomicLong roomBytes = new AtomicLong();
     private byte[] hand = new byte[0];
+    /** The place in the history behind what was there at the last eviction. */
+    private long seenEvents;
 
     ValueCache(ValueSource source, ValueBudget budget, ValueCacheStats figures) {
         this.source = source;
@@ -54,11 +59,6 @@ final class ValueCache {
     /** A version is none any more, and so is its value. */
     void removed(KeyVersion version) {
         savedBytes.addAndGet(-version.leaveCache());
-    }
-
-    /** Evicts a value that was just read from its source. */
-    void leaveOut(KeyVersion version) {
-        savedBytes.addAndGet(version.evict(this));
     }
 
     /** A version came without its value. */
@@ -180,10 +180,25 @@ final class ValueCache {
     void evict(StoreView view, Footprint footprint) {
         long allowed = budget.besideIndex(footprint.indexBytes());
         long excess = footprint.valueBytes() - savedBytes.get() - allowed;
+        if (excess > allowed) {
+            excess -= releaseNew(view.events(), excess + allowed / ROOM_DIVISOR);
+        }
+        seenEvents = view.events().end();
         if (excess > 0) {
             turn(view, excess + allowed / ROOM_DIVISOR);
         }
         roomBytes.set(Math.max(0, allowed - (footprint.valueBytes() - savedBytes.get())));
+    }
+
+    /** Returns how much it has freed. */
+    private long releaseNew(EventLog.View events, long bytes) {
+        long freed = 0;
+        for (long position = Math.max(seenEvents, events.begin()); position < events.end()
+                && freed < bytes; position++) {
+            KeyVersion version = events.get(position);
+            freed += version.isMarked() ? 0 : release(version);
+        }
+        return freed;
     }
 
     private void turn(StoreView view, long bytes) {

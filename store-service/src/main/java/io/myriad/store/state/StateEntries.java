@@ -168,7 +168,7 @@ final class StateEntries {
                         }
                         started().addReference(bytes(value), key.getLong(), key.getInt());
                     } else {
-                        started().add(bytes(value), key.getLong(), key.getInt(), (flags & TOMBSTONE_FLAG) != 0);
+                        started().add(value, key.getLong(), key.getInt(), (flags & TOMBSTONE_FLAG) != 0);
                     }
                 }
                 default -> throw new IOException("unknown entry type: written by a newer version");

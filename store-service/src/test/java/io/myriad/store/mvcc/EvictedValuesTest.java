@@ -143,6 +143,25 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
     }
 
     @Test
+    void moreNewValuesThanFitGoBeforeOldOnes() {
+        MvccStore store = create(new ValueBudget(16_000, Long.MAX_VALUE));
+        for (int i = 0; i < 10; i++) {
+            put(store, "a-old/" + i, 1000);
+        }
+        evict(store);
+        for (int i = 100; i < 200; i++) {
+            put(store, "new/" + i, 1000);
+        }
+        readAll(store, "new/100");
+        evict(store);
+        assertThat(inMemory(store, "a-old/")).isEqualTo(10);
+        assertThat(inMemory(store, "new/100")).as("was read").isOne();
+        assertThat(inMemory(store, "new/199")).as("was written last").isOne();
+        assertThat(inMemory(store, "")).isLessThanOrEqualTo(16);
+        checkInvariants(store);
+    }
+
+    @Test
     void whatIsAskedForAgainComesBack() {
         MvccStore store = create(new ValueBudget(10_000, Long.MAX_VALUE));
         for (int i = 0; i < 100; i++) {

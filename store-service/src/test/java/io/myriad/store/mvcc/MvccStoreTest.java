@@ -2,6 +2,7 @@ package io.myriad.store.mvcc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,8 @@ final class MvccStoreTest extends RevisionStoreContractTest {
     RevisionStore disturb(RevisionStore store) {
         try (SnapshotSource source = new SnapshotSource((MvccStore) store)) {
             MvccStore.Loader loader = new MvccStore.Loader(source.revision(), source.compactedRevision());
-            source.forEach(version -> loader.add(version.keyValue(), version.modRevision(), version.subRevision(),
+            source.forEach(version -> loader.add(ByteBuffer.wrap(version.keyValue()), version.modRevision(),
+                    version.subRevision(),
                     version.isTombstone()));
             MvccStore restored = loader.build();
             restored.view().checkInvariants();

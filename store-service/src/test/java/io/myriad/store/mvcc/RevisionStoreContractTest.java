@@ -2,6 +2,7 @@ package io.myriad.store.mvcc;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 abstract class RevisionStoreContractTest {
 
     private static final int STEPS = 300;
+    private static final int PAGES = 3;
 
     /** A store with nothing in it. */
     abstract RevisionStore create();
@@ -46,7 +48,7 @@ abstract class RevisionStoreContractTest {
             if (random.nextInt(3) > 0) {
                 store.publish();
                 assertThat(store.view().revision()).isEqualTo(model.revision);
-                compare(store.view(), model, query(random, model, keys));
+                comparePages(store.view(), model, query(random, model, keys));
             }
             compare(store.latest(), model, query(random, model, keys));
         }
@@ -99,6 +101,21 @@ abstract class RevisionStoreContractTest {
         assertThat(store.compact(target)).isEqualTo(expected);
         if (expected == RevisionStatus.AVAILABLE) {
             model.compacted = target;
+        }
+    }
+
+    /** Goes on behind the last key of each result, as lists do. */
+    private static void comparePages(ReadView view, RevisionStoreModel model, RangeQuery first) {
+        RangeQuery query = first;
+        for (int page = 0; page < PAGES; page++) {
+            compare(view, model, query);
+            RangeResult result = view.range(query);
+            if (!result.more() || result.size() == 0) {
+                return;
+            }
+            byte[] last = result.versions()[result.size() - 1].key();
+            KeyRange rest = new KeyRange(Arrays.copyOf(last, last.length + 1), first.keys().to());
+            query = RangeQuery.at(rest, first.revision()).withLimit(first.limit());
         }
     }
 
