@@ -1,25 +1,26 @@
 package io.myriad.store.grpc;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 import io.grpc.KnownLength;
-import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.wire.WireMessage;
 
 /**
  * A message as the stream that gRPC's marshallers expect. The server takes the message out of it and sends its arrays
- * directly; an in-process client reads a copy.
+ * directly; an in-process client reads them one after the other.
  */
 public final class MessageStream extends InputStream implements KnownLength {
 
     private final WireMessage message;
-    private @Nullable InputStream copy;
+    private int part;
+    private int position;
+    private int remaining;
 
     public MessageStream(WireMessage message) {
         this.message = message;
+        this.remaining = message.size();
     }
 
     /** The message of any marshaller's stream. */
@@ -28,26 +29,30 @@ public final class MessageStream extends InputStream implements KnownLength {
     }
 
     @Override
-    public int available() throws IOException {
-        return copy == null ? message.size() : copy.available();
+    public int available() {
+        return remaining;
     }
 
     @Override
-    public int read() throws IOException {
-        return copy().read();
+    public int read() {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
-    public int read(byte[] target, int offset, int length) throws IOException {
-        return copy().read(target, offset, length);
-    }
-
-    private InputStream copy() {
-        InputStream made = copy;
-        if (made == null) {
-            made = new ByteArrayInputStream(message.parts() == 1 ? message.part(0) : message.toByteArray());
-            copy = made;
+    public int read(byte[] target, int offset, int length) {
+        if (remaining == 0) {
+            return length == 0 ? 0 : -1;
         }
-        return made;
+        byte[] source = message.part(part);
+        int count = Math.min(length, source.length - position);
+        System.arraycopy(source, position, target, offset, count);
+        remaining -= count;
+        position += count;
+        if (position == source.length) {
+            part++;
+            position = 0;
+        }
+        return count;
     }
 }
