@@ -40,6 +40,8 @@ public enum ServiceKind {
                     "--peer-cert-file=" + pki.certificate(Pki.Identity.STORE_PEER),
                     "--peer-key-file=" + pki.key(Pki.Identity.STORE_PEER),
                     "--peer-trusted-ca-file=" + pki.certificate(Pki.Authority.STORE), "--peer-client-cert-auth=true",
+                    // API servers cache all objects, and read them only when they start.
+                    "--value-cache-bytes=" + (4 << 20),
                     management(cluster, component));
         }
     },
