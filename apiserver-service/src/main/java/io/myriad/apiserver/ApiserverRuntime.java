@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -101,6 +102,7 @@ final class ApiserverRuntime implements Service {
     /** How long a request waits for a server that is starting before it is refused. */
     private static final Duration REQUEST_PATIENCE = Duration.ofSeconds(30);
     private static final Duration WARMING_PATIENCE = Duration.ofSeconds(30);
+    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
 
     private final ApiserverOptions options;
     private final MeterRegistry metrics;
@@ -357,6 +359,8 @@ final class ApiserverRuntime implements Service {
             throw new IllegalStateException("failed to start with the store: " + failure.getMessage(), failure);
         }
         followFlowSchemas();
+        // Nodes, controllers and schedulers all begin with the pods. Until they are read, their requests only delay that.
+        storages.warm(Objects.requireNonNull(schema.resource(PODS)), WARMING_PATIENCE);
         readiness.started();
         if (aggregator != null) {
             aggregator.start();

@@ -179,17 +179,17 @@ final class Indexes {
             wanted.clear();
         }
         if (wanted.computeIfAbsent(key, first -> new AtomicInteger()).incrementAndGet() == SCANS_BEFORE_INDEX) {
-            writer.execute(() -> build(core, key));
+            writer.execute(() -> build(core, key, BUILD_SLICE));
         }
     }
 
-    /** Builds the index of a field before anybody asks for it: ten thousand nodes may come at once. Writer only. */
+    /** Builds the whole index of a field before anybody asks for it: ten thousand nodes may come at once. Writer only. */
     void prepare(CacheCore core, String field) {
-        build(core, new Key(false, field));
+        build(core, new Key(false, field), Integer.MAX_VALUE);
     }
 
-    /** Starts to build an index; called on the writer. */
-    private void build(CacheCore core, Key key) {
+    /** Starts to build an index, with so many objects at a time; called on the writer. */
+    private void build(CacheCore core, Key key, int slice) {
         if (all.containsKey(key) || all.size() >= MAX_INDEXES || !core.state().ready()) {
             wanted.remove(key);
             return;
@@ -198,29 +198,49 @@ final class Indexes {
         ValueIndex index = new ValueIndex(
                 key.label() ? object -> indexer.label(object, name) : object -> indexer.field(object, name));
         all.put(key, index);
-        buildSlice(core, key, index, core.state().tree().list().iterator(), generation);
+        new Build(core, key, index, slice).run();
     }
 
-    private void buildSlice(CacheCore core, Key key, ValueIndex index, Iterator<CachedObject> objects,
-            int ofGeneration) {
-        if (ofGeneration != generation) {
-            return;
+    /** Reads the next slice of the objects that were there when it began. */
+    private final class Build implements Runnable {
+        private final CacheCore core;
+        private final Key key;
+        private final ValueIndex index;
+        private final int slice;
+        private final ObjectTree begun;
+        private final Iterator<CachedObject> objects;
+        private final int ofGeneration = generation;
+
+        Build(CacheCore core, Key key, ValueIndex index, int slice) {
+            this.core = core;
+            this.key = key;
+            this.index = index;
+            this.slice = slice;
+            this.begun = core.state().tree();
+            this.objects = begun.list().iterator();
         }
-        ObjectTree tree = core.state().tree();
-        for (int i = 0; i < BUILD_SLICE && objects.hasNext(); i++) {
-            CachedObject object = objects.next();
-            String value = index.value(object);
-            // What has changed since the start has come in by its event.
-            if (value != null && tree.get(object.namespace(), object.name()) == object) {
-                index.add(value, ordinals.assign(object));
+
+        @Override
+        public void run() {
+            if (ofGeneration != generation) {
+                return;
             }
-        }
-        if (objects.hasNext()) {
-            writer.execute(() -> buildSlice(core, key, index, objects, ofGeneration));
-        } else {
-            index.finish();
-            ready.put(key, index);
-            wanted.remove(key);
+            ObjectTree tree = core.state().tree();
+            for (int i = 0; i < slice && objects.hasNext(); i++) {
+                CachedObject object = objects.next();
+                String value = index.value(object);
+                // What has changed since the start has come in by its event.
+                if (value != null && (tree == begun || tree.get(object.namespace(), object.name()) == object)) {
+                    index.add(value, ordinals.assign(object));
+                }
+            }
+            if (objects.hasNext()) {
+                writer.execute(this);
+            } else {
+                index.finish();
+                ready.put(key, index);
+                wanted.remove(key);
+            }
         }
     }
 

@@ -177,13 +177,20 @@ public final class Storages implements AutoCloseable {
      * @param patience how long; what is missing then is filled in the background
      */
     public void warm(Duration patience) {
+        warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), patience);
+    }
+
+    /** The same for one resource. */
+    public void warm(Resource resource, Duration patience) {
+        warm(List.of(cache(resource)), patience);
+    }
+
+    private void warm(List<WatchCache> caches, Duration patience) {
         List<CompletableFuture<Void>> filled = new ArrayList<>();
-        for (WatchCache cache : byPrefix.values()) {
-            if (!cache.isDeferred()) {
-                CompletableFuture<Void> one = cache.start();
-                if (cache.feed() == mainFeed) {
-                    filled.add(one);
-                }
+        for (WatchCache cache : caches) {
+            CompletableFuture<Void> one = cache.start();
+            if (cache.feed() == mainFeed) {
+                filled.add(one);
             }
         }
         long start = System.nanoTime();
