@@ -20,7 +20,7 @@ record CacheLimits(int historyMin, int historyMax, long historyMillis, long obje
         int checkpointEvents, long freshMillis, long initializationMillis, long loadBytes) {
     /** As much as this process has memory for. */
     static CacheLimits ofHeap() {
-        return new CacheLimits(128, 1 << 17, 75_000, HeapShare.API_OBJECTS.bytes(), HeapShare.API_HISTORY.bytes(), 64,
+        return new CacheLimits(128, 1 << 17, 75_000, HeapShare.API_OBJECTS.bytes(), HeapShare.API_HISTORY.bytes(), 512,
                 3_000, 10_000, HeapShare.API_LOADING.bytes());
     }
 }
