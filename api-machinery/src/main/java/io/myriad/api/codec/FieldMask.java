@@ -125,10 +125,8 @@ public final class FieldMask {
         return kept;
     }
 
-    /** A message with only the fields that are kept, of an object in protobuf. */
-    public byte[] cut(ObjectBytes object) {
-        ByteArraySink out = new ByteArraySink(1024);
+    /** Writes a message with only the fields that are kept, of an object in protobuf. */
+    void cut(ObjectBytes object, ByteArraySink out) {
         root.copy(object.bytes(), object.messageOffset(), object.messageLength(), out);
-        return out.toByteArray();
     }
 }

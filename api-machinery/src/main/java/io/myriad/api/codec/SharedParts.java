@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -24,16 +25,29 @@ public final class SharedParts<T> {
     private final Function<JsonNode, T> reader;
     private final Map<Part, T> kept = new LinkedHashMap<>(16, 0.75f, true);
     private int keptBytes;
+    /** Where parts are cut to: nearly all are known already. Guarded by {@link #kept}. */
+    private final ByteArraySink scratch = new ByteArraySink();
 
-    private record Part(byte[] bytes) {
+    /** The beginning of an array. */
+    private record Part(byte[] bytes, int length, int hash) {
+        static Part of(ByteArraySink sink) {
+            CRC32C hash = new CRC32C();
+            hash.update(sink.array(), 0, sink.size());
+            return new Part(sink.array(), sink.size(), (int) hash.getValue());
+        }
+
+        Part copy() {
+            return new Part(Arrays.copyOf(bytes, length), length, hash);
+        }
+
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Part part && Arrays.equals(bytes, part.bytes);
+            return other instanceof Part part && Arrays.equals(bytes, 0, length, part.bytes, 0, part.length);
         }
 
         @Override
         public int hashCode() {
-            return Arrays.hashCode(bytes);
+            return hash;
         }
     }
 
@@ -55,12 +69,16 @@ public final class SharedParts<T> {
         if (object.isJson()) {
             return reader.apply(object.view(type).tree());
         }
-        Part own = new Part(part.cut(object));
+        Part own;
         synchronized (kept) {
-            T known = kept.get(own);
+            scratch.size(0);
+            part.cut(object, scratch);
+            Part cut = Part.of(scratch);
+            T known = kept.get(cut);
             if (known != null) {
                 return known;
             }
+            own = cut.copy();
         }
         T made = reader.apply(ProtobufReader.read(own.bytes, 0, own.bytes.length, type));
         return keep(own, made);

@@ -91,7 +91,7 @@ final class WireValue extends DecodedView {
         if (!isTime()) {
             return decoded().time();
         }
-        return isPresent() ? Instant.ofEpochSecond(seconds()) : null;
+        return isPresent() ? Timestamps.ofSeconds(seconds()) : null;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.myriad.api.value;
 import java.time.DateTimeException;
 import java.time.Instant;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Times as the API writes them: RFC 3339 in UTC, with whole seconds ({@code metav1.Time}) or with exactly six digits of
  * fraction ({@code metav1.MicroTime}). Reading follows Go's {@code time.Parse}: any offset, capital {@code T} and
@@ -18,7 +20,21 @@ public final class Timestamps {
     private static final int DAYS_PER_ERA = 146_097;
     private static final int DAYS_0000_TO_1970 = 719_468;
 
+    /** By the lowest bits of their seconds. Read and written without locks: a lost one is made again. */
+    private static final @Nullable Instant[] RECENT = new Instant[1 << 10];
+
     private Timestamps() {}
+
+    /** The time of whole seconds. Objects that were written at the same time share it, if they are read at about the same time. */
+    public static Instant ofSeconds(long epochSeconds) {
+        int place = (int) epochSeconds & RECENT.length - 1;
+        Instant time = RECENT[place];
+        if (time == null || time.getEpochSecond() != epochSeconds) {
+            time = Instant.ofEpochSecond(epochSeconds);
+            RECENT[place] = time;
+        }
+        return time;
+    }
 
     /**
      * Reads a time with or without fraction.

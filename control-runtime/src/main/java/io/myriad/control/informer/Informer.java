@@ -234,8 +234,8 @@ public final class Informer<T> {
         }
 
         @Override
-        public void listed(ApiObject object) {
-            apply(object, !synced.isDone());
+        public void listed(ObjectKey key, ApiObject object) {
+            apply(key, object, !synced.isDone());
         }
 
         @Override
@@ -257,17 +257,17 @@ public final class Informer<T> {
         }
 
         @Override
-        public void changed(ApiObject object) {
-            apply(object, false);
+        public void changed(ObjectKey key, ApiObject object) {
+            apply(key, object, false);
             progressed(object.resourceVersion());
         }
 
         @Override
-        public void deleted(ApiObject object) {
+        public void deleted(ObjectKey key, ApiObject object) {
             events.increment();
             writer.lock();
             try {
-                remove(new ObjectKey(object.namespace(), object.name()));
+                remove(key);
                 progressed(object.resourceVersion());
             } finally {
                 writer.unlock();
@@ -280,9 +280,8 @@ public final class Informer<T> {
             completeAwaited();
         }
 
-        private void apply(ApiObject object, boolean initial) {
+        private void apply(ObjectKey key, ApiObject object, boolean initial) {
             events.increment();
-            ObjectKey key = new ObjectKey(object.namespace(), object.name());
             T value;
             try {
                 value = spec.extractor().extract(object);

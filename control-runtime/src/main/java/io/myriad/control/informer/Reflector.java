@@ -58,16 +58,20 @@ final class Reflector implements AutoCloseable {
         /** A list begins: what is not listed until {@link #listEnded} is gone. */
         void listBegan();
 
-        void listed(ApiObject object);
+        void listed(ObjectKey key, ApiObject object);
 
         void listEnded(String resourceVersion);
 
-        void changed(ApiObject object);
+        void changed(ObjectKey key, ApiObject object);
 
-        void deleted(ApiObject object);
+        void deleted(ObjectKey key, ApiObject object);
 
         /** Nothing more happened up to this version. */
         void progressed(String resourceVersion);
+    }
+
+    private interface Message {
+        void send(Sink sink, ObjectKey key, ApiObject object);
     }
 
     /** How a reflector spends time; tests make it quick. */
@@ -139,6 +143,14 @@ final class Reflector implements AutoCloseable {
         }
     }
 
+    /** All sinks get the same key, which they keep as long as the object exists. */
+    private void tell(Message message, ApiObject object) {
+        ObjectKey key = new ObjectKey(object.namespace(), object.name());
+        for (Sink sink : sinks) {
+            message.send(sink, key, object);
+        }
+    }
+
     private void pause() {
         failures.increment();
         timing.afterNanos.accept(backoff.nextNanos(), this::proceed);
@@ -163,9 +175,7 @@ final class Reflector implements AutoCloseable {
             if (continueToken.isEmpty()) {
                 sinks.forEach(Sink::listBegan);
             }
-            for (ApiObject item : answer.items()) {
-                sinks.forEach(sink -> sink.listed(item));
-            }
+            answer.items().forEach(item -> tell(Sink::listed, item));
             if (answer.continueToken().isEmpty()) {
                 listed(answer.resourceVersion());
                 watch(false);
@@ -258,8 +268,8 @@ final class Reflector implements AutoCloseable {
             }
             resourceVersion = object.resourceVersion();
             switch (type) {
-                case ADDED, MODIFIED -> sinks.forEach(sink -> sink.changed(object));
-                case DELETED -> sinks.forEach(sink -> sink.deleted(object));
+                case ADDED, MODIFIED -> tell(Sink::changed, object);
+                case DELETED -> tell(Sink::deleted, object);
                 case BOOKMARK -> sinks.forEach(sink -> sink.progressed(object.resourceVersion()));
             }
         }
@@ -270,7 +280,7 @@ final class Reflector implements AutoCloseable {
                 sinks.forEach(Sink::listBegan);
             }
             switch (type) {
-                case ADDED, MODIFIED -> sinks.forEach(sink -> sink.listed(object));
+                case ADDED, MODIFIED -> tell(Sink::listed, object);
                 case DELETED -> throw new TransportException("DELETED among initial events", true, null);
                 case BOOKMARK -> {
                     if ("true".equals(object.annotations().get(INITIAL_EVENTS_END))) {

@@ -45,6 +45,7 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.model.Interner;
 
 /**
  * Watches the metadata of all deletable resources, maintains the {@link Graph} of owners, and applies {@link
@@ -75,6 +76,7 @@ public final class GarbageCollector implements Controller {
     private final ControllerContext context;
     private final Discovery discovery;
     private final EventRecorder recorder;
+    private final Interner<List<OwnerReference>> owners = new Interner<>();
     private final Graph graph = new Graph();
     private final Map<GroupVersionResource, Informer<Item>> monitors = new HashMap<>();
     private final AbsentOwners absentOwners = new AbsentOwners(ABSENT_OWNERS_MAX);
@@ -208,10 +210,10 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    private static Item item(ApiResource resource, ApiObject object) {
+    private Item item(ApiResource resource, ApiObject object) {
         List<String> finalizers = object.finalizers();
         return new Item(resource, object.namespace(), object.name(), object.uid(), object.resourceVersion(),
-                object.ownerReferences(), object.bytes().isBeingDeleted(),
+                owners.intern(object.ownerReferences()), object.bytes().isBeingDeleted(),
                 finalizers.contains(Item.FOREGROUND_FINALIZER), finalizers.contains(Item.ORPHAN_FINALIZER));
     }
 

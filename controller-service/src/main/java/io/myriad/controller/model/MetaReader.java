@@ -1,11 +1,11 @@
 package io.myriad.controller.model;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
+import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 
 /** Reads metadata out of objects' bytes; equal labels and owners are shared. Thread-safe. */
@@ -18,8 +18,8 @@ final class MetaReader {
         ObjectBytes bytes = object.bytes();
         long deleted = bytes.deletionSeconds();
         return new ObjectMeta(namespaces.intern(bytes.namespace()), bytes.name(), bytes.uid(), bytes.resourceVersion(),
-                bytes.generation(), Instant.ofEpochSecond(bytes.creationSeconds()),
-                deleted == 0 ? null : Instant.ofEpochSecond(deleted), labels.intern(object.labels()),
+                bytes.generation(), Timestamps.ofSeconds(bytes.creationSeconds()),
+                deleted == 0 ? null : Timestamps.ofSeconds(deleted), labels.intern(object.labels()),
                 owners.intern(object.ownerReferences()));
     }
 }

@@ -52,10 +52,12 @@ final class Addresses {
     }
 
     static int parse(String text) {
-        String[] parts = text.split("\\.");
         int address = 0;
-        for (String part : parts) {
-            address = address << 8 | Integer.parseInt(part);
+        for (int start = 0; start < text.length();) {
+            int dot = text.indexOf('.', start);
+            int end = dot < 0 ? text.length() : dot;
+            address = address << 8 | Integer.parseInt(text, start, end, 10);
+            start = end + 1;
         }
         return address;
     }

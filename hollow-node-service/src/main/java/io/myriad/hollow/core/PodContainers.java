@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
+import io.myriad.api.value.Timestamps;
 
 /**
  * The containers of a pod on a simulated kubelet, from their start to their end.
@@ -105,7 +106,7 @@ final class PodContainers {
     /** They were started by a process before this one. */
     void adopt(PodView pod) {
         state = State.RUNNING;
-        begun = Instant.ofEpochMilli(pod.startedMillis());
+        begun = Timestamps.ofSeconds(pod.startedMillis() / 1_000);
         turned = begun;
         long ran = clock().toEpochMilli() - pod.startedMillis();
         containers = new ContainerState.Running(begun, Timeline.health(spec().behavior(), ran), 0);

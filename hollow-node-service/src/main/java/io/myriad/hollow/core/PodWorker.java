@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.value.Timestamps;
+
 /**
  * A pod on a simulated kubelet: takes it in, follows its changes, and lets it go.
  *
@@ -214,7 +216,7 @@ final class PodWorker {
     }
 
     private void accept() {
-        accepted = pod.acceptedMillis() > 0 ? Instant.ofEpochMilli(pod.acceptedMillis()) : clock();
+        accepted = pod.acceptedMillis() > 0 ? Timestamps.ofSeconds(pod.acceptedMillis() / 1_000) : clock();
     }
 
     private void adopt() {
