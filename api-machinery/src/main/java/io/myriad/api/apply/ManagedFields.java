@@ -67,7 +67,8 @@ public final class ManagedFields {
             errors.add(FieldError.tooLong(field, MAX_MANAGER_BYTES));
         }
         int position = 0;
-        for (int c : fieldManager.codePoints().toArray()) {
+        for (int i = 0; i < fieldManager.length(); i = fieldManager.offsetByCodePoints(i, 1)) {
+            int c = fieldManager.codePointAt(i);
             if (!isPrintable(c)) {
                 errors.add(FieldError.invalid(field, fieldManager,
                         "invalid character U+%04X (at position %d)".formatted(c, position)));

@@ -49,6 +49,14 @@ public final class Quantity implements Comparable<Quantity> {
     /** Nothing. */
     public static final Quantity ZERO = new Quantity(0, 0, null, Format.DECIMAL_SI, "0");
 
+    /**
+     * A cluster has few different amounts, and each write of an object reads and renders its own several times. Read and
+     * written without locks: a lost one is parsed again.
+     */
+    private static final @Nullable Parsed[] RECENT = new Parsed[1 << 8];
+
+    private record Parsed(String text, Quantity quantity) {}
+
     private final long unscaled;
     private final int exponent;
     private final @Nullable BigDecimal large;
@@ -82,7 +90,13 @@ public final class Quantity implements Comparable<Quantity> {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
             throw new IllegalArgumentException(FORMAT_WRONG);
         }
-        return text.equals("0") ? ZERO : new Scanner(text).quantity();
+        int place = text.hashCode() & RECENT.length - 1;
+        Parsed known = RECENT[place];
+        if (known == null || !known.text.equals(text)) {
+            known = new Parsed(text, text.equals("0") ? ZERO : new Scanner(text).quantity());
+            RECENT[place] = known;
+        }
+        return known.quantity;
     }
 
     /**

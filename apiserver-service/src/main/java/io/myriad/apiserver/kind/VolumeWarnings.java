@@ -3,6 +3,7 @@ package io.myriad.apiserver.kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,8 @@ final class VolumeWarnings {
             Map.entry("glusterfs", "deprecated in v1.25, non-functional in v1.26+"),
             Map.entry("cephfs", "deprecated in v1.28, non-functional in v1.31+"),
             Map.entry("rbd", "deprecated in v1.28, non-functional in v1.31+"));
+
+    private static final Pattern LAST_SLASHES = Pattern.compile("/+$");
 
     /** A file in a volume. */
     private record File(String path, String source) {
@@ -104,7 +107,7 @@ final class VolumeWarnings {
     }
 
     private static File file(JsonNode item, String field, String shown) {
-        return new File(item.path(field).stringValue("").replaceAll("/+$", ""), shown);
+        return new File(LAST_SLASHES.matcher(item.path(field).stringValue("")).replaceAll(""), shown);
     }
 
     private static List<File> files(JsonNode source) {

@@ -2,6 +2,7 @@ package io.myriad.apiserver.registry;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,6 +18,7 @@ import io.myriad.apiserver.storage.CachedObject;
 final class Creator {
     /** How often another name is tried when a generated one is taken. */
     private static final int MAX_NAME_ATTEMPTS = 8;
+    private static final Pattern VERSION = Pattern.compile("0*[1-9][0-9]*");
 
     private final Writes writes;
 
@@ -140,7 +142,7 @@ final class Creator {
             Metadata.of(shown).resourceVersion(metadata.resourceVersion());
             return Result.Tree.of(201, resource, shown);
         }
-        if (metadata.resourceVersion().matches("0*[1-9][0-9]*")) {
+        if (VERSION.matcher(metadata.resourceVersion()).matches()) {
             throw new StatusException(Status.badRequest("resourceVersion should not be set on objects to be created"));
         }
         try {

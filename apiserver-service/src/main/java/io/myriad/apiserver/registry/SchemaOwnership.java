@@ -2,7 +2,9 @@ package io.myriad.apiserver.registry;
 
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import io.myriad.apiserver.kind.Strategy;
 public final class SchemaOwnership implements FieldOwnership {
     private final Supplier<ResourceCatalog.State> catalog;
     private final InstantSource clock;
+    /** By their paths, which are constants of the strategies. */
+    private final Map<Set<String>, FieldSet> resetFields = new ConcurrentHashMap<>();
 
     /** @param catalog what is served, for kinds of several versions */
     public SchemaOwnership(Supplier<ResourceCatalog.State> catalog, InstantSource clock) {
@@ -52,14 +56,15 @@ public final class SchemaOwnership implements FieldOwnership {
                 reset(resource.strategy(), request.subresource()), clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private static FieldSet reset(Strategy strategy, String subresource) {
-        return switch (subresource) {
-            case "status" -> FieldSet.ofPaths(strategy.resetFields(Strategy.Target.STATUS));
-            case "approval" -> FieldSet.ofPaths(List.of("spec", "status.certificate"));
+    private FieldSet reset(Strategy strategy, String subresource) {
+        Set<String> paths = switch (subresource) {
+            case "status" -> strategy.resetFields(Strategy.Target.STATUS);
+            case "approval" -> Set.of("spec", "status.certificate");
             // Upstream keeps what is sent here in managed fields, also what it does not change.
-            case "ephemeralcontainers", "resize" -> FieldSet.EMPTY;
-            default -> FieldSet.ofPaths(strategy.resetFields(Strategy.Target.MAIN));
+            case "ephemeralcontainers", "resize" -> Set.of();
+            default -> strategy.resetFields(Strategy.Target.MAIN);
         };
+        return resetFields.computeIfAbsent(paths, FieldSet::ofPaths);
     }
 
     /** What was written through another API group, as Events can be, is forgotten. */
