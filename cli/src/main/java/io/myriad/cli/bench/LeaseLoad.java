@@ -3,9 +3,11 @@ package io.myriad.cli.bench;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,21 +30,27 @@ final class LeaseLoad implements LoadGenerator {
         int count = (int) Math.min(SECONDS_BETWEEN_RENEWALS * settings.get(LoadOption.RATE), LEASES_MAX);
         Requests renewals = new Requests(count);
         double achieved;
+        Optional<Figure> processorTime;
+        LongAdder sent = new LongAdder();
         try (Workspace workspace = target.workspace();
                 ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS));
                 renewals) {
             BlockingQueue<ApiObject> idle = create(count, workspace, client);
+            Optional<ServerUsage> before = target.usage();
             achieved = OpenLoop.inRealTime().run(settings.get(LoadOption.RATE), settings.get(LoadOption.DURATION),
                     renewals.latencies()::reset, (number, dueNanos) -> {
                         ApiObject lease = idle.poll(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
                         if (lease == null) {
                             throw new UserError("no renewal was answered within " + ANSWER_LIMIT_SECONDS + " s");
                         }
+                        sent.increment();
                         renewals.send(dueNanos, () -> workspace.replace(client, Resources.LEASES, renewed(lease))
                                 .thenAccept(answer -> idle.add(answer.object())));
                     });
+            processorTime = ServerUsage.processorTime("renewal", before, target.usage(), sent.sum());
         }
         List<Figure> figures = new ArrayList<>(renewals.figures("renewal", ServiceLevel.WRITE));
+        processorTime.ifPresent(figures::add);
         figures.add(Figure.of("renewals", achieved, Figure.Unit.PER_SECOND));
         return figures;
     }

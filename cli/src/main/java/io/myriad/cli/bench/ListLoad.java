@@ -53,10 +53,7 @@ final class ListLoad implements LoadGenerator {
         }
         Optional<ServerUsage> after = target.usage();
         List<Figure> figures = new ArrayList<>(latencies.figures(format.title, ServiceLevel.LIST));
-        if (before.isPresent() && after.isPresent()) {
-            figures.add(Figure.of(format.title + ", processor time of the server",
-                    1_000 * (after.get().cpuSeconds() - before.get().cpuSeconds()) / lists, Figure.Unit.MILLIS));
-        }
+        ServerUsage.processorTime(format.title, before, after, lists).ifPresent(figures::add);
         figures.add(Figure.of(format.title + ", size", bytes / 1e6, Figure.Unit.MEGABYTES));
         return figures;
     }

@@ -29,6 +29,13 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
     }
 
+    /** What the server's process has spent on each of some requests, and on all else meanwhile; empty if it does not say. */
+    static Optional<Figure> processorTime(String request, Optional<ServerUsage> before, Optional<ServerUsage> after,
+            long requests) {
+        return before.flatMap(first -> after.map(last -> Figure.of(request + ", processor time of the server",
+                1_000 * (last.cpuSeconds - first.cpuSeconds) / Math.max(requests, 1), Figure.Unit.MILLIS)));
+    }
+
     Figure memory() {
         return Figure.of("memory of the server", residentBytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }
