@@ -3,11 +3,13 @@ package io.myriad.benchmarks.sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
+import io.myriad.benchmarks.processes.Processes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.KubeConfig;
@@ -15,6 +17,10 @@ import io.myriad.testing.Directories;
 
 /** The command {@code benchmarks/first-sizes}; the script says what it does. */
 final class FirstSizes {
+    /** After so long the memory of a peak has to be given back. */
+    private static final Duration SETTLING = Duration.ofMinutes(1);
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+
     private final Settings settings;
     private final Path work;
     private final Report report = new Report();
@@ -55,10 +61,20 @@ final class FirstSizes {
         MemoryWatch memory = MemoryWatch.start(cluster);
         double seconds = cluster.create(flags.toArray(String[]::new));
         report.created(settings.nodes(), seconds, cluster.processes().memory());
+        Jvms jvms = new Jvms(cluster.processes(), work);
         if (settings.pods() > 0) {
+            jvms.recordPauses();
             load();
+            report.paused(jvms.pauses());
         }
         report.memory(cluster.processes().memory(), memory.peak());
+        if (settings.rest()) {
+            rest(jvms);
+        }
+        if (settings.restart()) {
+            progress("stopping and starting the cluster");
+            report.restarted(cluster.restart(), cluster.processes().cpuSecondsInAll());
+        }
         if (settings.keep()) {
             progress("left running: KUBECONFIG=" + cluster.kubeconfig() + " MYRIAD_HOME=" + work.resolve("home"));
         }
@@ -77,6 +93,17 @@ final class FirstSizes {
                 throw new IOException("no pod runs");
             }
         }
+    }
+
+    private void rest(Jvms jvms) throws IOException, InterruptedException {
+        progress("leaving the cluster alone for " + SETTLING.plus(AT_REST).toMinutes() + " minutes");
+        Processes processes = cluster.processes();
+        Thread.sleep(SETTLING);
+        long resident = processes.memoryInAll().now();
+        long live = jvms.liveMebibytes();
+        double before = processes.cpuSecondsInAll();
+        Thread.sleep(AT_REST);
+        report.rested(resident, live, (processes.cpuSecondsInAll() - before) / AT_REST.toSeconds());
     }
 
     private void end() {

@@ -33,6 +33,14 @@ final class MyriadCluster implements AutoCloseable {
         return (System.nanoTime() - start) / 1e9;
     }
 
+    /** Stops and starts it; seconds until all services and nodes are ready again. */
+    double restart() throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        command("stop").run(log(), DELETE_LIMIT);
+        command("start", "--wait", CREATE_LIMIT.toMinutes() + "m").run(log(), CREATE_LIMIT);
+        return (System.nanoTime() - start) / 1e9;
+    }
+
     private ShellCommand command(String... arguments) {
         return new ShellCommand(program.toString()).add(arguments).with("MYRIAD_HOME", directory.toString())
                 .with("KUBECONFIG", kubeconfig().toString());

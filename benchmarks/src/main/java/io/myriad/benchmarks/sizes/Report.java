@@ -6,6 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.benchmarks.Latencies;
 import io.myriad.benchmarks.processes.Processes;
 
 /** The figures, as a table for people or as JSON for programs. */
@@ -27,6 +28,27 @@ final class Report {
         tree.putObject("load").put("pods", wanted).put("running", outcome.running()).put("seconds", outcome.seconds())
                 .put("podsPerSecond", outcome.podsPerSecond()).put("cpuSeconds", outcome.cpuSeconds())
                 .put("cpuMillisPerPod", outcome.cpuMillisPerPod());
+    }
+
+    void paused(Latencies pauses) {
+        if (pauses.size() > 0) {
+            line("  %d pauses of the garbage collector: p99 %.1f ms, longest %.1f ms", pauses.size(),
+                    pauses.millis(0.99), pauses.millis(1));
+            tree.putObject("pauses").put("count", pauses.size()).put("p99Millis", pauses.millis(0.99))
+                    .put("maxMillis", pauses.millis(1));
+        }
+    }
+
+    void rested(long residentMebibytes, long liveMebibytes, double cores) {
+        line("a minute later: %d MiB resident, %.2f times the %d MiB of live objects; %.2f cores in the next minute",
+                residentMebibytes, (double) residentMebibytes / liveMebibytes, liveMebibytes, cores);
+        tree.putObject("rest").put("residentMebibytes", residentMebibytes).put("liveMebibytes", liveMebibytes)
+                .put("cores", cores);
+    }
+
+    void restarted(double seconds, double cpuSeconds) {
+        line("ready again %.1f s after 'stop' and 'start', %.1f CPU s", seconds, cpuSeconds);
+        tree.putObject("restart").put("seconds", seconds).put("cpuSeconds", cpuSeconds);
     }
 
     /** What each process has in memory; {@code together}: MiB that all together had at most. */

@@ -11,11 +11,13 @@ import java.util.List;
  * @param workload the kind of objects that the pods belong to
  * @param objects how many of them there are
  * @param json whether the result is JSON instead of a table
+ * @param rest whether memory and processor time are measured after the load
+ * @param restart whether the cluster is stopped and started at the end
  * @param keep whether the cluster is left running
  * @param createFlags further flags for {@code create cluster}
  */
-record Settings(int nodes, int pods, Workload workload, int objects, boolean json, boolean keep,
-        List<String> createFlags) {
+record Settings(int nodes, int pods, Workload workload, int objects, boolean json, boolean rest, boolean restart,
+        boolean keep, List<String> createFlags) {
     /** Reads the command's arguments. */
     static Settings parse(String... arguments) {
         int nodes = 1_000;
@@ -23,6 +25,8 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
         Workload workload = Workload.DEPLOYMENTS;
         int objects = 20;
         boolean json = false;
+        boolean rest = false;
+        boolean restart = false;
         boolean keep = false;
         List<String> flags = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
@@ -31,6 +35,8 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
                 case "--pods" -> pods = number(arguments, ++i, 0, 200_000);
                 case "--workload" -> workload = workload(arguments, ++i);
                 case "--objects", "--deployments" -> objects = number(arguments, ++i, 1, 10_000);
+                case "--rest" -> rest = true;
+                case "--restart" -> restart = true;
                 case "--keep" -> keep = true;
                 case "--output" -> json = json(arguments, ++i);
                 default -> flags.add(arguments[i]);
@@ -39,7 +45,7 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
         if (workload == Workload.DAEMONSETS) {
             pods = Math.multiplyExact(nodes, objects);
         }
-        return new Settings(nodes, pods, workload, objects, json, keep, List.copyOf(flags));
+        return new Settings(nodes, pods, workload, objects, json, rest, restart, keep, List.copyOf(flags));
     }
 
     private static int number(String[] arguments, int at, int min, int max) {

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.grpc.ManagedChannel;
 
+import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.DefragmentRequest;
 import io.myriad.store.api.DeleteRangeRequest;
@@ -45,7 +46,7 @@ final class DefragmentLoad implements Load.Run {
             });
             Latencies during = PUTS.run(channel, () -> !defragmented.isDone());
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-            during.into(figures);
+            Metric.putLatencies(during, figures);
             figures.put(Metric.SECONDS, defragmented.get());
             System.err.printf("   %-8s p99 is %.1f times what it was before%n", cluster.name(),
                     during.millis(0.99) / idle.millis(0.99));

@@ -5,6 +5,8 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
+import io.myriad.benchmarks.Latencies;
+
 /** What the nodes of an idle cluster write: each renews a Lease every ten seconds. */
 final class HeartbeatLoad implements Load.Run {
     private static final int RENEWAL_SECONDS = 10;
@@ -24,7 +26,7 @@ final class HeartbeatLoad implements Load.Run {
             long end = System.nanoTime() + RENEWAL_SECONDS * 1_000_000_000L;
             Latencies latencies = puts.run(channel, () -> System.nanoTime() - end < 0);
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-            latencies.into(figures);
+            Metric.putLatencies(latencies, figures);
             figures.put(Metric.SERVER_MICROS,
                     (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / latencies.size());
             return figures;

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
+import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
@@ -35,7 +36,7 @@ final class HolesLoad implements Load.Run {
             System.err.printf("   %-8s p99 with the large file is %.2f times that with a tenth of it%n", cluster.name(),
                     large.millis(0.99) / small.millis(0.99));
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-            large.into(figures);
+            Metric.putLatencies(large, figures);
             return figures;
         } finally {
             channel.shutdownNow();

@@ -1,5 +1,9 @@
 package io.myriad.benchmarks.store;
 
+import java.util.Map;
+
+import io.myriad.benchmarks.Latencies;
+
 /** What is measured, in which unit, and whether more of it is better. */
 enum Metric {
     RATE("per second", true),
@@ -18,6 +22,13 @@ enum Metric {
     Metric(String unit, boolean moreIsBetter) {
         this.unit = unit;
         this.moreIsBetter = moreIsBetter;
+    }
+
+    /** The middle, the slowest hundredth and the slowest. */
+    static void putLatencies(Latencies latencies, Map<Metric, Double> figures) {
+        figures.put(P50_MILLIS, latencies.millis(0.5));
+        figures.put(P99_MILLIS, latencies.millis(0.99));
+        figures.put(MAX_MILLIS, latencies.millis(1));
     }
 
     String unit() {

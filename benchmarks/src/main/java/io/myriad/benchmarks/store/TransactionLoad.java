@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.protobuf.ByteString;
 
+import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.Compare;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
@@ -52,7 +53,7 @@ final class TransactionLoad implements Load.Run {
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         figures.put(Metric.RATE, total / seconds);
         figures.put(Metric.SERVER_MICROS, (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / total);
-        latencies.into(figures);
+        Metric.putLatencies(latencies, figures);
         return figures;
     }
 

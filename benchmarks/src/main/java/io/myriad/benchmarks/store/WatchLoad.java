@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.google.protobuf.ByteString;
 
+import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.WatchCreateRequest;
@@ -60,7 +61,7 @@ final class WatchLoad implements Load.Run {
                 return null;
             }));
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-            events.latencies.into(figures);
+            Metric.putLatencies(events.latencies, figures);
             figures.put(Metric.SERVER_MICROS, (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / puts);
             return figures;
         }
