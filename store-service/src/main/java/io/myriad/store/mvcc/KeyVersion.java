@@ -424,11 +424,11 @@ public final class KeyVersion {
     }
 
     /** A hash of the key: eight bytes at a time, as keys are long and begin alike. */
-    int keyHash() {
+    int keyHash(long seed) {
         byte[] now = bytes();
         int at = keyOffset(now);
         int end = at + keyLength(now);
-        long hash = end - at;
+        long hash = seed + end - at;
         for (; at + Long.BYTES <= end; at += Long.BYTES) {
             hash = (hash ^ (long) EIGHT_BYTES.get(now, at)) * HASH_FACTOR;
             hash ^= hash >>> 32;
@@ -436,7 +436,7 @@ public final class KeyVersion {
         for (; at < end; at++) {
             hash = (hash ^ now[at]) * HASH_FACTOR;
         }
-        return (int) (hash ^ hash >>> 32);
+        return (int) (hash * HASH_FACTOR >>> 32); // only the high bits of a product depend on all of a factor
     }
 
     /** Order by revision, and within one as they were written. */

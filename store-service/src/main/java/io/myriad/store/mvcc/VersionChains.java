@@ -1,6 +1,7 @@
 package io.myriad.store.mvcc;
 
 import java.util.Arrays;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Links versions that are read from disk, in the order of their revisions, to the versions before them. Only the newest of
@@ -13,10 +14,12 @@ final class VersionChains {
     private KeyVersion[] newest = new KeyVersion[MIN_SLOTS];
     private int[] hashes = new int[MIN_SLOTS];
     private int keys;
+    /** Users choose the keys. */
+    private final long seed = ThreadLocalRandom.current().nextLong();
 
     /** Adds a version that is newer than those before. */
     void add(KeyVersion version) {
-        int hash = version.keyHash();
+        int hash = version.keyHash(seed);
         int slot = hash & newest.length - 1;
         KeyVersion known = newest[slot];
         while (known != null && (hashes[slot] != hash || !known.hasKeyOf(version))) {
