@@ -7,8 +7,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,8 @@ import io.myriad.apiserver.storage.Indexer;
 
 /**
  * Indexes for label and field selectors. The field by whose values watches subscribe has an index from the start; others
- * are built after lists have scanned for a field or label key a few times.
+ * are built after lists have scanned for a field or label key a few times. Further lists wait for that: their scans would
+ * take the processors from the writer.
  *
  * <p>Readers take no locks and still miss nothing. The writer adds an object to the sets of its new values before it
  * publishes the snapshot that has them, and removes it from the sets of its old values afterwards. A reader that
@@ -44,17 +47,25 @@ final class Indexes {
     /** Events that a reader makes up for; further behind, it scans. */
     private static final int MAX_CATCH_UP = 4_096;
     private static final int MAX_WANTED = 256;
+    /** How long a list waits for an index before it scans. */
+    private static final long BUILD_WAIT_MILLIS = 3_000;
     private static final long NOTHING_SETTLED = -1;
 
     /** A field or a label key. */
     private record Key(boolean label, String name) {}
 
+    /** @param values of which objects need one; null for any */
+    private record Term(Key key, @Nullable Collection<String> values) {}
+
     private record Condition(ValueIndex index, Collection<String> values, long cardinality) {}
+
+    /** @param built completes when the index is ready, or will not be */
+    private record Wanted(AtomicInteger scans, CompletableFuture<@Nullable Void> built) {}
 
     private final Indexer indexer;
     private final Executor writer;
     private final ConcurrentHashMap<Key, ValueIndex> ready = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<Key, AtomicInteger> wanted = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Key, Wanted> wanted = new ConcurrentHashMap<>();
     private volatile OrdinalMap ordinals = new OrdinalMap();
     /** The last event of which the sets are free: they have no object that it deleted. */
     private volatile long settled = NOTHING_SETTLED;
@@ -82,9 +93,11 @@ final class Indexes {
         if (scanSize < SMALL_SCAN) {
             return null;
         }
+        List<Term> terms = terms(filter);
+        request(core, terms);
         CacheState before = core.state();
         boolean current = settled >= target.sequence();
-        RoaringBitmap set = candidates(core, filter, scanSize / 4);
+        RoaringBitmap set = candidates(terms, scanSize / 4);
         if (set == null) {
             return null;
         }
@@ -127,23 +140,35 @@ final class Indexes {
         }
     }
 
-    /** A set that has every selected object, or null when there is none that is small enough. */
-    private @Nullable RoaringBitmap candidates(CacheCore core, SelectionFilter filter, int limit) {
-        List<Condition> conditions = new ArrayList<>();
+    /** What indexes can say about a filter. */
+    private List<Term> terms(SelectionFilter filter) {
+        List<Term> terms = new ArrayList<>();
         for (FieldSelector.Requirement requirement : filter.fields()) {
             if (requirement.equal() && !indexer.blocks(requirement.field())) {
-                condition(core, new Key(false, requirement.field()), List.of(requirement.value()), conditions);
+                terms.add(new Term(new Key(false, requirement.field()), List.of(requirement.value())));
             }
         }
         String name = filter.name();
         if (name != null) {
-            condition(core, new Key(false, Indexer.NAME), List.of(name), conditions);
+            terms.add(new Term(new Key(false, Indexer.NAME), List.of(name)));
         }
         for (Requirement requirement : filter.labels()) {
             switch (requirement.operator()) {
-                case EQUALS, IN -> condition(core, new Key(true, requirement.key()), requirement.values(), conditions);
-                case EXISTS -> condition(core, new Key(true, requirement.key()), null, conditions);
+                case EQUALS, IN -> terms.add(new Term(new Key(true, requirement.key()), requirement.values()));
+                case EXISTS -> terms.add(new Term(new Key(true, requirement.key()), null));
                 case NOT_EQUALS, NOT_IN, DOES_NOT_EXIST, GREATER_THAN, LESS_THAN -> {}
+            }
+        }
+        return terms;
+    }
+
+    /** A set that has every selected object, or null when there is none that is small enough. */
+    private @Nullable RoaringBitmap candidates(List<Term> terms, int limit) {
+        List<Condition> conditions = new ArrayList<>();
+        for (Term term : terms) {
+            ValueIndex index = ready.get(term.key());
+            if (index != null) {
+                condition(index, term.values(), conditions);
             }
         }
         conditions.sort(Comparator.comparingLong(Condition::cardinality));
@@ -162,11 +187,8 @@ final class Indexes {
         return set != null && set.getCardinality() <= limit ? set : null;
     }
 
-    private void condition(CacheCore core, Key key, @Nullable Collection<String> values, List<Condition> conditions) {
-        ValueIndex index = ready.get(key);
-        if (index == null) {
-            want(core, key);
-        } else if (values != null) {
+    private static void condition(ValueIndex index, @Nullable Collection<String> values, List<Condition> conditions) {
+        if (values != null) {
             conditions.add(new Condition(index, values, index.cardinality(values)));
         } else if (index.distinctValues() <= MAX_UNION) {
             Collection<String> present = List.copyOf(index.values());
@@ -174,12 +196,40 @@ final class Indexes {
         }
     }
 
-    private void want(CacheCore core, Key key) {
-        if (wanted.size() >= MAX_WANTED) {
-            wanted.clear();
+    /** Asks for the indexes that are missing. If there is none yet, waits for one that is being built. */
+    private void request(CacheCore core, List<Term> terms) {
+        boolean indexed = false;
+        CompletableFuture<@Nullable Void> built = null;
+        for (Term term : terms) {
+            if (ready.containsKey(term.key())) {
+                indexed = true;
+                continue;
+            }
+            if (wanted.size() >= MAX_WANTED) {
+                forgetWanted();
+            }
+            Wanted index = wanted.computeIfAbsent(term.key(),
+                    first -> new Wanted(new AtomicInteger(), new CompletableFuture<>()));
+            int scans = index.scans().incrementAndGet();
+            if (scans == SCANS_BEFORE_INDEX) {
+                writer.execute(() -> build(core, term.key(), BUILD_SLICE));
+            } else if (scans > SCANS_BEFORE_INDEX) {
+                built = index.built();
+            }
         }
-        if (wanted.computeIfAbsent(key, first -> new AtomicInteger()).incrementAndGet() == SCANS_BEFORE_INDEX) {
-            writer.execute(() -> build(core, key, BUILD_SLICE));
+        if (!indexed && built != null) {
+            built.completeOnTimeout(null, BUILD_WAIT_MILLIS, TimeUnit.MILLISECONDS).join();
+        }
+    }
+
+    private void forgetWanted() {
+        wanted.keySet().forEach(this::forgetWanted);
+    }
+
+    private void forgetWanted(Key key) {
+        Wanted index = wanted.remove(key);
+        if (index != null) {
+            index.built().complete(null);
         }
     }
 
@@ -191,7 +241,7 @@ final class Indexes {
     /** Starts to build an index, with so many objects at a time; called on the writer. */
     private void build(CacheCore core, Key key, int slice) {
         if (all.containsKey(key) || all.size() >= MAX_INDEXES || !core.state().ready()) {
-            wanted.remove(key);
+            forgetWanted(key);
             return;
         }
         String name = key.name();
@@ -239,7 +289,7 @@ final class Indexes {
             } else {
                 index.finish();
                 ready.put(key, index);
-                wanted.remove(key);
+                forgetWanted(key);
             }
         }
     }
@@ -300,7 +350,7 @@ final class Indexes {
         generation++;
         settled = NOTHING_SETTLED;
         ready.clear();
-        wanted.clear();
+        forgetWanted();
         all.clear();
         ordinals = new OrdinalMap();
     }

@@ -7,6 +7,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +16,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
+import io.myriad.apiserver.storage.ObjectStorage.ListResult;
+import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 import io.myriad.apiserver.storage.Selection;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,6 +112,30 @@ class IndexesTest {
                     .isGreaterThanOrEqualTo(4);
             assertThat(fixture.cache.list(CacheFixture.query(CacheFixture.select("", "all", ""))).items())
                     .as("a set of everything is scanned").hasSize(2_000);
+        }
+    }
+
+    @Test
+    void listsWaitForAnIndexThatIsBeingBuilt() throws Exception {
+        try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
+            for (int i = 0; i < 1_000; i++) {
+                fixture.create("a", "p" + i, "n1", Map.of("app", "a" + i % 50));
+            }
+            fixture.cache.consistent();
+            ListQuery query = new ListQuery(CacheFixture.select("", "app=a7", ""), "0", VersionMatch.UNSET, 0, "");
+            CompletableFuture<Void> busy = new CompletableFuture<>();
+            fixture.cache.feed().writer().execute(busy::join);
+            for (int scan = 0; scan < 3; scan++) {
+                assertThat(fixture.cache.list(query).items()).hasSize(20);
+            }
+            FutureTask<ListResult> list = new FutureTask<>(() -> fixture.cache.list(query));
+            Thread reader = Thread.ofPlatform().start(list);
+            Await.until("the list waits", () -> reader.getState() == Thread.State.WAITING || list.isDone());
+            busy.complete(null);
+
+            assertThat(list.get(5, TimeUnit.SECONDS).items()).hasSize(20);
+            assertThat(fixture.metrics.find("apiserver_cache_list").tag("index", "selector").counter().count())
+                    .isEqualTo(1);
         }
     }
 
