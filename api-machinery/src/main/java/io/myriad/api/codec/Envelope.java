@@ -25,11 +25,18 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
 
     /** The message in its frame. */
     public static byte[] wrap(String apiVersion, String kind, byte[] message) {
-        ReverseBuffer out = new ReverseBuffer(message.length + apiVersion.length() + kind.length() + 48);
+        return wrap(apiVersion, kind, message, 0, message.length);
+    }
+
+    /** The same of a part of an array. */
+    public static byte[] wrap(String apiVersion, String kind, byte[] data, int offset, int length) {
+        int typeMeta = fieldBytes(apiVersion.length()) + fieldBytes(kind.length());
+        ReverseBuffer out = new ReverseBuffer(
+                MAGIC_BYTES + fieldBytes(typeMeta) + fieldBytes(length) + 2 * fieldBytes(0));
         out.lengthAndTag(out.size(), CONTENT_TYPE);
         out.lengthAndTag(out.size(), CONTENT_ENCODING);
         int end = out.size();
-        out.raw(message);
+        out.raw(data, offset, length);
         out.lengthAndTag(end, RAW);
         int typeMetaEnd = out.size();
         end = out.size();
@@ -40,7 +47,11 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
         out.lengthAndTag(end, TYPE_META_API_VERSION);
         out.lengthAndTag(typeMetaEnd, TYPE_META);
         out.raw(new byte[]{'k', '8', 's', 0});
-        return out.toByteArray();
+        return out.finish();
+    }
+
+    private static int fieldBytes(int length) {
+        return 1 + ReverseBuffer.varintLength(length) + length;
     }
 
     /**

@@ -43,7 +43,7 @@ public final class ProtobufWriter {
     public static byte[] write(ObjectNode object, ObjectType type) {
         ReverseBuffer out = new ReverseBuffer(1024);
         new ProtobufWriter(out).writeFields(object, type.layout(), 0);
-        return out.toByteArray();
+        return out.finish();
     }
 
     private void writeFields(ObjectNode object, WireLayout layout, int depth) {

@@ -21,8 +21,9 @@ final class ReverseBuffer {
         return bytes.length - start;
     }
 
-    byte[] toByteArray() {
-        return Arrays.copyOfRange(bytes, start, bytes.length);
+    /** What was written; the buffer's own array if that is full. Ends the use of this object. */
+    byte[] finish() {
+        return start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
     }
 
     void tag(int number, int wireType) {
@@ -57,9 +58,13 @@ final class ReverseBuffer {
     }
 
     void raw(byte[] source) {
-        reserve(source.length);
-        start -= source.length;
-        System.arraycopy(source, 0, bytes, start, source.length);
+        raw(source, 0, source.length);
+    }
+
+    void raw(byte[] source, int offset, int length) {
+        reserve(length);
+        start -= length;
+        System.arraycopy(source, offset, bytes, start, length);
     }
 
     void text(String text) {

@@ -22,7 +22,7 @@ record TimeMessage(long seconds, int nanos) {
         out.tag(2, WireReader.VARINT);
         out.varint(seconds);
         out.tag(1, WireReader.VARINT);
-        return out.toByteArray();
+        return out.finish();
     }
 
     /** Writes it over another one; false if that is not as long. */

@@ -185,7 +185,7 @@ class GarbageTest {
         for (int i = 0; i < 10_000; i++) {
             message.lengthAndTag(0, not);
         }
-        byte[] nested = message.toByteArray();
+        byte[] nested = message.finish();
         assertThatThrownBy(() -> ProtobufReader.read(nested, 0, nested.length, schemaProps))
                 .isInstanceOf(MalformedException.class).hasMessageContaining("max depth");
         assertThat(viaStream(nested, schemaProps)).contains("max depth");

@@ -98,7 +98,7 @@ class ProtobufTest {
         message.lengthAndTag(0, 1);
         message.lengthAndTag(0, 2);
         ByteArraySink out = new ByteArraySink();
-        byte[] bytes = message.toByteArray();
+        byte[] bytes = message.finish();
         ProtobufToJson.transcode(bytes, 0, bytes.length, schema.type(type), "apps/v1", "ControllerRevision", out);
         assertThat(new String(out.toByteArray(), StandardCharsets.UTF_8)).isEqualTo(
                 "{\"kind\":\"ControllerRevision\",\"apiVersion\":\"apps/v1\",\"metadata\":{},"

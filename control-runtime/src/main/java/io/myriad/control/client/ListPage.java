@@ -2,7 +2,6 @@ package io.myriad.control.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 import tools.jackson.databind.JsonNode;
@@ -62,8 +61,8 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
             while (list.next()) {
                 if (list.fieldNumber() == ITEMS) {
                     list.require(WireReader.LENGTH_DELIMITED);
-                    byte[] message = Arrays.copyOfRange(body, list.offset(), list.offset() + list.length());
-                    items.add(ApiObject.of(Envelope.wrap(envelope.apiVersion(), kind, message)));
+                    items.add(ApiObject
+                            .of(Envelope.wrap(envelope.apiVersion(), kind, body, list.offset(), list.length())));
                 } else if (list.fieldNumber() == METADATA) {
                     list.require(WireReader.LENGTH_DELIMITED);
                     WireReader metadata = new WireReader(body, list.offset(), list.length());
