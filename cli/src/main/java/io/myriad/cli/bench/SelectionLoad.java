@@ -1,12 +1,14 @@
 package io.myriad.cli.bench;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.myriad.cli.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 
@@ -60,13 +62,19 @@ final class SelectionLoad implements LoadGenerator {
     public List<Figure> run(Target target, Settings settings, Progress.Step step) throws InterruptedException {
         List<Selection> parts = selections.find(target.client());
         int pods = target.client().list(ApiPath.of(Resources.PODS), parts.getFirst(), 0, "").items().size();
+        // The answers are not taken apart: that takes a client longer than it takes a server to send them.
+        List<ApiRequest> requests = parts.stream().map(SelectionLoad::request).toList();
         Requests lists = new Requests(Math.clamp(PODS_AT_A_TIME_MAX / Math.max(pods, 1), 1, LISTS_AT_A_TIME_MAX));
         try (ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS)); lists) {
             OpenLoop.inRealTime().run(settings.get(LoadOption.RATE), settings.get(LoadOption.DURATION),
                     lists.latencies()::reset, (number, dueNanos) -> lists.send(dueNanos,
-                            () -> client.listAsync(ApiPath.of(Resources.PODS), parts.get(number % parts.size()), 0,
-                                    "")));
+                            () -> client.sendAsync(requests.get(number % requests.size()))));
         }
         return lists.figures("list", ServiceLevel.LIST);
+    }
+
+    private static ApiRequest request(Selection part) {
+        return ApiRequest.of("GET", ApiPath.of(Resources.PODS).text()).withAccept(ApiRequest.PROTOBUF).withQuery(
+                ApiRequest.query(Map.of("labelSelector", part.labelSelector(), "fieldSelector", part.fieldSelector())));
     }
 }
