@@ -2,9 +2,10 @@ package io.myriad.management;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.sun.management.GarbageCollectorMXBean;
-import com.sun.management.GcInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
@@ -23,19 +24,19 @@ public final class HeapSizer implements Runnable {
     private static final long INTERVAL_MILLIS = 250;
     private static final long MIN_BYTES = 96L << 20;
     /** Room for old objects that have died since the last collection of all. */
-    private static final double LIVE_FACTOR = 1.2;
+    private static final double LIVE_FACTOR = 1.1;
     /** How long the room for new objects lasts at least. */
     private static final double ALLOCATION_SECONDS = 4;
     /**
      * How long it lasts where that takes no more than a share of what is live. At rest most objects last for the ten seconds
      * between two renewals of a Lease: collected more often, they are copied, and then die among the old ones.
      */
-    private static final double REST_SECONDS = 30;
-    private static final double REST_SHARE = 0.3;
+    private static final double REST_SECONDS = 10;
+    private static final double REST_SHARE = 0.5;
     /** Over what time the rate is averaged: within an interval it can be several times as high, even at rest. */
     private static final double AVERAGE_SECONDS = 2;
-    /** How long a higher rate counts: 5 % of it are left after half a minute. */
-    private static final double RATE_SECONDS = 10;
+    /** How long a higher rate counts: 5 % of it are left after a quarter of a minute. */
+    private static final double RATE_SECONDS = 5;
     /** A peak is over when the rate has fallen to this share of what it was at the last collection of all objects. */
     private static final double PEAK_END = 0.25;
     /** Nor is it before the process uses less than this share of the processors: a collection would slow it down. */
@@ -120,12 +121,13 @@ public final class HeapSizer implements Runnable {
         return Math.clamp((long) size, Math.min(MIN_BYTES, maxBytes), maxBytes);
     }
 
-    /** What the last collection of all objects has left; before the first one, what the last one of young objects has. */
+    /**
+     * What the last collection of all objects has left, or the last one of young objects if that is less: the first takes
+     * seconds, and also leaves what was allocated meanwhile.
+     */
     private long liveBytes() {
-        GcInfo last = majors.getLastGcInfo();
-        if (last == null) {
-            last = minors.getLastGcInfo();
-        }
-        return last == null ? 0 : last.getMemoryUsageAfterGc().values().stream().mapToLong(MemoryUsage::getUsed).sum();
+        return Stream.of(majors, minors).map(GarbageCollectorMXBean::getLastGcInfo).filter(Objects::nonNull)
+                .mapToLong(last -> last.getMemoryUsageAfterGc().values().stream().mapToLong(MemoryUsage::getUsed).sum())
+                .min().orElse(0);
     }
 }

@@ -13,10 +13,11 @@ class HeapSizerTest {
             // live, allocated per second, maximum, size: MiB
             "0,       0,    4000,  96",
             "0,       0,    64,    64",
-            "1000,    0,    4000,  1200",
-            "1000,    5,    4000,  1350",
-            "1000,    50,   4000,  1500",
+            "1000,    0,    4000,  1100",
+            "1000,    5,    4000,  1150",
+            "1000,    50,   4000,  1600",
             "1000,    100,  4000,  1600",
+            "1000,    200,  4000,  1900",
             "1000,    2000, 4000,  4000",
             "3900,    0,    4000,  4000"})
     void followsLiveObjectsAndTheAllocationRate(long live, long perSecond, long max, long size) {

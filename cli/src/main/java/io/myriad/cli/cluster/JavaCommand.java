@@ -44,7 +44,9 @@ public record JavaCommand(Path java, Path build) {
     /** What every process gets, also on the smallest machine. */
     private static final long MIN_HEAP_MEBIBYTES = 320;
     private static final String LOAD_HEAP = "-Xmx1g";
-    private static final List<String> COLLECTOR = List.of("-XX:+UseZGC", "-XX:ZUncommitDelay=30");
+    /** The collector's own tables take hundreds of megabytes under load, which the C library would keep afterwards. */
+    private static final List<String> COLLECTOR = List.of("-XX:+UseZGC", "-XX:ZUncommitDelay=15",
+            "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
     /** References are as long as with the other collector, since both use one cache. */
     private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:-UseCompressedOops",
             "-XX:G1PeriodicGCInterval=20000");
