@@ -19,6 +19,9 @@ import io.myriad.testing.Directories;
 final class FirstSizes {
     /** After so long the memory of a peak has to be given back. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
+    /** Events are written for a while after the last pod runs. The peak is over when less than a core is used for so long. */
+    private static final Duration CALM = Duration.ofSeconds(5);
+    private static final Duration PEAK_LIMIT = Duration.ofMinutes(5);
     private static final Duration AT_REST = Duration.ofMinutes(1);
 
     private final Settings settings;
@@ -96,14 +99,24 @@ final class FirstSizes {
     }
 
     private void rest(Jvms jvms) throws IOException, InterruptedException {
-        progress("leaving the cluster alone for " + SETTLING.plus(AT_REST).toMinutes() + " minutes");
+        progress("leaving the cluster alone");
         Processes processes = cluster.processes();
-        Thread.sleep(SETTLING);
+        long deadline = System.nanoTime() + PEAK_LIMIT.toNanos();
+        while (cores(processes, CALM) >= 1) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException("the cluster is still busy after " + PEAK_LIMIT.toMinutes() + " minutes");
+            }
+        }
+        Thread.sleep(SETTLING.minus(CALM));
         long resident = processes.memoryInAll().now();
         long live = jvms.liveMebibytes();
+        report.rested(resident, live, cores(processes, AT_REST));
+    }
+
+    private static double cores(Processes processes, Duration during) throws IOException, InterruptedException {
         double before = processes.cpuSecondsInAll();
-        Thread.sleep(AT_REST);
-        report.rested(resident, live, (processes.cpuSecondsInAll() - before) / AT_REST.toSeconds());
+        Thread.sleep(during);
+        return (processes.cpuSecondsInAll() - before) / during.toSeconds();
     }
 
     private void end() {

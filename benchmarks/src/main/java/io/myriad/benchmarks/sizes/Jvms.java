@@ -15,8 +15,9 @@ import io.myriad.benchmarks.processes.ShellCommand;
 final class Jvms {
     private static final String JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** From asking the threads to stop until they may go on. */
-    private static final Pattern PAUSE = Pattern.compile("Safepoint \"(?:Z|G1)\\w+\".* Total: (\\d+) ns");
+    /** From asking the threads to stop until they are let go. What follows is the time in which they already run again. */
+    private static final Pattern PAUSE = Pattern
+            .compile("Safepoint \"(?:Z|G1)\\w+\".* Reaching safepoint: (\\d+) ns, At safepoint: (\\d+) ns");
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
 
     private final List<Long> pids;
@@ -44,7 +45,7 @@ final class Jvms {
         Latencies pauses = new Latencies();
         for (long pid : pids) {
             PAUSE.matcher(Files.readString(pauseLog(pid))).results()
-                    .forEach(pause -> pauses.add(Long.parseLong(pause.group(1))));
+                    .forEach(pause -> pauses.add(Long.parseLong(pause.group(1)) + Long.parseLong(pause.group(2))));
         }
         return pauses;
     }

@@ -40,7 +40,7 @@ final class Report {
     }
 
     void rested(long residentMebibytes, long liveMebibytes, double cores) {
-        line("a minute later: %d MiB resident, %.2f times the %d MiB of live objects; %.2f cores in the next minute",
+        line("a minute after the peak: %d MiB resident, %.2f times the %d MiB of live objects; %.2f cores in the next minute",
                 residentMebibytes, (double) residentMebibytes / liveMebibytes, liveMebibytes, cores);
         tree.putObject("rest").put("residentMebibytes", residentMebibytes).put("liveMebibytes", liveMebibytes)
                 .put("cores", cores);
