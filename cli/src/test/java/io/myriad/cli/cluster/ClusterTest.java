@@ -83,7 +83,8 @@ final class ClusterTest {
                 "--key-file=" + pki + "/etcd/server.key", "--trusted-ca-file=" + pki + "/etcd/ca.crt",
                 "--client-cert-auth=true",
                 "--peer-cert-file=" + pki + "/etcd/peer.crt", "--peer-key-file=" + pki + "/etcd/peer.key",
-                "--peer-trusted-ca-file=" + pki + "/etcd/ca.crt", "--peer-client-cert-auth=true", "--value-cache-bytes=4194304",
+                "--peer-trusted-ca-file=" + pki + "/etcd/ca.crt", "--peer-client-cert-auth=true",
+                "--value-cache-bytes=4194304",
                 "--management-port=" + cluster.port(second, Port.MANAGEMENT));
     }
 
