@@ -24,14 +24,14 @@ public final class HeapSizer implements Runnable {
     private static final long INTERVAL_MILLIS = 250;
     private static final long MIN_BYTES = 96L << 20;
     /** Room for old objects that have died since the last collection of all. */
-    private static final double LIVE_FACTOR = 1.1;
+    private static final double LIVE_FACTOR = 1.2;
     /** How long the room for new objects lasts at least. */
     private static final double ALLOCATION_SECONDS = 4;
     /**
      * How long it lasts where that takes no more than a share of what is live. At rest most objects last for the ten seconds
      * between two renewals of a Lease: collected more often, they are copied, and then die among the old ones.
      */
-    private static final double REST_SECONDS = 10;
+    private static final double REST_SECONDS = 15;
     private static final double REST_SHARE = 0.5;
     /** Over what time the rate is averaged: within an interval it can be several times as high, even at rest. */
     private static final double AVERAGE_SECONDS = 2;
