@@ -52,7 +52,7 @@ record Figure(String name, double value, Unit unit, @Nullable ServiceLevel level
 
     /** The value for people. */
     String text() {
-        String format = value >= 10 || value == Math.rint(value) ? "%,.0f" : value >= 1 ? "%.1f" : "%.2f";
+        String format = value >= 10 || value == Math.rint(value) ? "%,.0f" : Math.abs(value) < 1 ? "%.2f" : "%.1f";
         String number = String.format(Locale.ROOT, format, value);
         return unit == Unit.PER_SECOND ? number + unit.symbol : (number + " " + unit.symbol).strip();
     }
