@@ -104,7 +104,8 @@ final class FirstSizes {
         long deadline = System.nanoTime() + PEAK_LIMIT.toNanos();
         while (cores(processes, CALM) >= 1) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("the cluster is still busy after " + PEAK_LIMIT.toMinutes() + " minutes");
+                throw new IOException("cannot measure the cluster at rest: it still uses a core or more "
+                        + PEAK_LIMIT.toMinutes() + " minutes after the load; use fewer --nodes, or omit --rest");
             }
         }
         Thread.sleep(SETTLING.minus(CALM));
