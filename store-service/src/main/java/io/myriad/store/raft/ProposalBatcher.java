@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -32,9 +33,8 @@ import io.myriad.store.state.StoreError;
  * Batches proposals into log entries and completes them when their entry is applied.
  *
  * <p><b>Proposing.</b> Any thread proposes; one batcher thread packs waiting proposals into an entry. At most {@value
- * #MAX_ENTRIES_IN_FLIGHT} entries are in flight, so under load the next one fills up meanwhile. After an entry of
- * {@value #LOAD_THRESHOLD} or more operations the batcher also waits for a short window, because the log's cost is per
- * entry. A single client never waits.
+ * #MAX_ENTRIES_IN_FLIGHT} entries are in flight. The log's cost is per entry, so a small entry waits until those before it are
+ * applied, as in Nagle's algorithm: the slower the log, the larger its entries. A single client never waits.
  *
  * <p><b>Applying.</b> The apply thread unpacks entries ({@link Applier}). Proposals of this member are completed after
  * the batch is visible to readers, with one task per executor. If an entry is lost with its leader, its proposals fail
@@ -55,7 +55,9 @@ public final class ProposalBatcher implements AutoCloseable {
     static final int MAX_ENTRIES_IN_FLIGHT = 4;
     static final int MAX_OPERATIONS_PER_ENTRY = 512;
     static final int MAX_ENTRY_BYTES = 1 << 20;
-    static final int LOAD_THRESHOLD = 16;
+    /** An entry with so many operations, or bytes, does not wait for those before it. */
+    static final int LARGE_ENTRY_OPERATIONS = MAX_OPERATIONS_PER_ENTRY / 4;
+    static final int LARGE_ENTRY_BYTES = MAX_ENTRY_BYTES / 4;
     private static final long REJECTED_RETRY_NANOS = 20_000_000L;
     /** How often to check whether held proposals may continue. */
     private static final long HELD_NANOS = 1_000_000L;
@@ -70,6 +72,7 @@ public final class ProposalBatcher implements AutoCloseable {
     private final long timeoutNanos;
     private final ConcurrentLinkedQueue<Proposal> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
+    private final AtomicLong waitingBytes = new AtomicLong();
     private final LongAdder failedOperations = new LongAdder();
     private final Semaphore slots = new Semaphore(MAX_ENTRIES_IN_FLIGHT);
     private final Map<Long, Batch> pending = new ConcurrentHashMap<>();
@@ -81,6 +84,8 @@ public final class ProposalBatcher implements AutoCloseable {
     /** Entries accepted by leaders of earlier terms are either applied here or lost. */
     private volatile long settledTerm;
     private volatile boolean parked;
+    /** Whether the batcher waits with a small entry. */
+    private volatile boolean gathering;
     private volatile boolean closed;
     private long nextBatchId;
 
@@ -136,6 +141,7 @@ public final class ProposalBatcher implements AutoCloseable {
             if (holdsSlot) {
                 holdsSlot = false;
                 slots.release();
+                endGathering();
             }
         }
     }
@@ -143,7 +149,7 @@ public final class ProposalBatcher implements AutoCloseable {
     /**
      * @param memberId this member
      * @param firstBatchId first batch number of this process; must be greater than any used before
-     * @param windowNanos how long an entry waits for more operations under load
+     * @param windowNanos how long a small entry waits at most for those before it
      * @param timeoutNanos timeout of a proposal
      */
     public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog log, long windowNanos, long timeoutNanos,
@@ -206,17 +212,18 @@ public final class ProposalBatcher implements AutoCloseable {
             complete(proposal, StoreError.TOO_MANY_REQUESTS);
             return;
         }
+        waitingBytes.addAndGet(proposal.payload().length);
         waiting.add(proposal);
         if (parked) {
             LockSupport.unpark(batcher);
         }
+        endGathering();
         if (closed) {
             failWaiting(StoreError.STOPPED);
         }
     }
 
     private void batch() {
-        int lastSize = 0;
         while (!closed) {
             if (waiting.peek() == null) {
                 parkUntilWork();
@@ -228,11 +235,9 @@ public final class ProposalBatcher implements AutoCloseable {
                 heldNanos.add(nanoTime.getAsLong() - began);
                 continue;
             }
+            gather();
             slots.acquireUninterruptibly();
-            if (lastSize >= LOAD_THRESHOLD && waitingCount.get() < MAX_OPERATIONS_PER_ENTRY / 2) {
-                waitForMore();
-            }
-            lastSize = sendWaiting();
+            sendWaiting();
         }
         failWaiting(StoreError.STOPPED);
     }
@@ -246,20 +251,19 @@ public final class ProposalBatcher implements AutoCloseable {
         return true;
     }
 
-    /** Sends the queued proposals as one entry and returns their number. The caller holds a slot. */
-    private int sendWaiting() {
+    /** Sends the queued proposals as one entry. The caller holds a slot. */
+    private void sendWaiting() {
         List<Proposal> proposals = new ArrayList<>(
                 Math.min(MAX_OPERATIONS_PER_ENTRY, Math.max(1, waitingCount.get())));
         takeWaiting(proposals);
         if (proposals.isEmpty()) {
             slots.release();
-            return 0;
+            return;
         }
         long id = nextBatchId++;
         Batch batch = new Batch(id, proposals, nanoTime.getAsLong() + timeoutNanos);
         pending.put(id, batch);
         send(batch);
-        return proposals.size();
     }
 
     private void parkUntilWork() {
@@ -270,14 +274,24 @@ public final class ProposalBatcher implements AutoCloseable {
         parked = false;
     }
 
-    private void waitForMore() {
+    private void gather() {
+        gathering = true;
         long until = nanoTime.getAsLong() + windowNanos;
-        for (long left; (left = until - nanoTime.getAsLong()) > 0;) {
-            if (waitingCount.get() >= MAX_OPERATIONS_PER_ENTRY / 2 || closed) {
-                return;
-            }
-            LockSupport.parkNanos(this, Math.min(left, 250_000));
+        for (long left; !isEntryDue() && !closed && (left = until - nanoTime.getAsLong()) > 0;) {
+            LockSupport.parkNanos(this, left);
         }
+        gathering = false;
+    }
+
+    private void endGathering() {
+        if (gathering && isEntryDue()) {
+            LockSupport.unpark(batcher);
+        }
+    }
+
+    private boolean isEntryDue() {
+        return slots.availablePermits() >= MAX_ENTRIES_IN_FLIGHT || waitingCount.get() >= LARGE_ENTRY_OPERATIONS
+                || waitingBytes.get() >= LARGE_ENTRY_BYTES;
     }
 
     private void takeWaiting(List<Proposal> target) {
@@ -288,7 +302,7 @@ public final class ProposalBatcher implements AutoCloseable {
                 return;
             }
             waiting.poll();
-            waitingCount.decrementAndGet();
+            dequeued(next);
             if (next.abandoned().getAsBoolean()) {
                 abandon(next);
                 continue;
@@ -386,9 +400,14 @@ public final class ProposalBatcher implements AutoCloseable {
 
     private void failWaiting(StoreError error) {
         for (Proposal proposal; (proposal = waiting.poll()) != null;) {
-            waitingCount.decrementAndGet();
+            dequeued(proposal);
             complete(proposal, error);
         }
+    }
+
+    private void dequeued(Proposal proposal) {
+        waitingCount.decrementAndGet();
+        waitingBytes.addAndGet(-proposal.payload().length);
     }
 
     private static void complete(Proposal proposal, Reply reply) {

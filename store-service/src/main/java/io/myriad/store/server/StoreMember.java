@@ -77,8 +77,8 @@ public final class StoreMember implements AutoCloseable {
     public static final String PAGE_FILE = "state.pages";
     private static final Logger LOG = LoggerFactory.getLogger(StoreMember.class);
 
-    /** How long an entry waits for more operations under load. */
-    private static final long BATCH_WINDOW_NANOS = 2_000_000L;
+    /** How long a small entry waits at most for those before it. */
+    private static final long BATCH_WINDOW_NANOS = 20_000_000L;
 
     private final Bootstrap bootstrap;
     private final MemberOptions options;

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +124,55 @@ final class ProposalBatcherTest {
         assertThat(payloads(log.next().entry)).containsExactly("held");
         assertThat(asked).hasValueGreaterThan(3);
         assertThat(proposals.heldNanos()).isPositive();
+    }
+
+    @Test
+    void smallProposalsShareAnEntryWhileAnotherIsInFlight() throws Exception {
+        try (ProposalBatcher patient = patient()) {
+            patient.propose(new Asked("first", false).proposal);
+            TestLog.Append first = log.next();
+            List<String> later = IntStream.range(1, ProposalBatcher.LARGE_ENTRY_OPERATIONS).mapToObj(i -> "p" + i)
+                    .toList();
+            later.forEach(payload -> patient.propose(new Asked(payload, false).proposal));
+
+            patient.new Applier((command, payload, decoded, term, answered) -> StoreError.NO_SPACE)
+                    .apply(1, ByteBuffer.wrap(first.entry));
+            assertThat(payloads(log.next().entry)).isEqualTo(later);
+        }
+    }
+
+    @Test
+    void largeEntriesDoNotWaitForThoseInFlight() throws Exception {
+        try (ProposalBatcher patient = patient()) {
+            patient.propose(new Asked("first", false).proposal);
+            log.next();
+            for (int i = 0; i < ProposalBatcher.LARGE_ENTRY_OPERATIONS; i++) {
+                patient.propose(new Asked("many", false).proposal);
+            }
+            assertThat(payloads(log.next().entry)).hasSize(ProposalBatcher.LARGE_ENTRY_OPERATIONS);
+
+            patient.propose(new Asked("x".repeat(ProposalBatcher.LARGE_ENTRY_BYTES), false).proposal);
+            assertThat(payloads(log.next().entry)).hasSize(1);
+        }
+    }
+
+    @Test
+    void anEntryThatIsNeverAppliedHoldsOthersUpForTheWindowOnly() throws Exception {
+        try (ProposalBatcher hurried = new ProposalBatcher(MEMBER, 1, log, 1_000_000, TIMEOUT_NANOS,
+                System::nanoTime)) {
+            hurried.start(() -> false);
+            hurried.propose(new Asked("lost", false).proposal);
+            log.next();
+            hurried.propose(new Asked("next", false).proposal);
+            assertThat(payloads(log.next().entry)).containsExactly("next");
+        }
+    }
+
+    /** Running, with a window that no test outlasts. */
+    private ProposalBatcher patient() {
+        ProposalBatcher patient = new ProposalBatcher(MEMBER, 1, log, TIMEOUT_NANOS, TIMEOUT_NANOS, System::nanoTime);
+        patient.start(() -> false);
+        return patient;
     }
 
     @Test
