@@ -30,11 +30,13 @@ final class ConditionalWrites {
     private static final long RETRY_MILLIS = 20;
 
     private final KVGrpc.KVFutureStub store;
+    private final StoreLeader leader;
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
 
     /** @param timeoutMillis how long a write may take, with all tries */
-    ConditionalWrites(KVGrpc.KVFutureStub store, long timeoutMillis) {
+    ConditionalWrites(KVGrpc.KVFutureStub store, StoreLeader leader, long timeoutMillis) {
+        this.leader = leader;
         this.store = store;
         this.timeoutMillis = timeoutMillis;
     }
@@ -83,11 +85,14 @@ final class ConditionalWrites {
 
     /** Sends it to one member; UNAVAILABLE when that one is lost before it answers. */
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
-        SentCall call = new SentCall(deadlineNanos);
+        SentCall call = new SentCall(deadlineNanos, leader.id());
         ListenableFuture<TxnResponse> answer = store.withOption(SentCall.OPTION, call).txn(transaction);
         unanswered.put(call, answer);
         try {
-            return answer.get();
+            TxnResponse response = answer.get();
+            call.answeredBy(response.getHeader().getMemberId());
+            leader.sawTerm(response.getHeader().getRaftTerm());
+            return response;
         } catch (CancellationException overdue) {
             throw new StatusRuntimeException(call.isExpired()
                     ? Status.DEADLINE_EXCEEDED

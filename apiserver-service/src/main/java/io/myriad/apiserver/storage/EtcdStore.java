@@ -78,7 +78,8 @@ public final class EtcdStore implements KeyValueStore {
         this.timeoutMillis = connection.requestTimeoutMillis();
         this.keyValues = KVGrpc.newBlockingStub(channel).withWaitForReady();
         this.maintenance = MaintenanceGrpc.newBlockingStub(channel).withWaitForReady();
-        this.writes = new ConditionalWrites(KVGrpc.newFutureStub(channel).withWaitForReady(), timeoutMillis);
+        this.writes = new ConditionalWrites(KVGrpc.newFutureStub(channel).withWaitForReady(),
+                new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()), timeoutMillis);
         this.watches = WatchGrpc.newStub(channel).withWaitForReady();
         LeaseGrpc.LeaseBlockingStub leaseStub = LeaseGrpc.newBlockingStub(channel).withWaitForReady();
         // A lease that was granted for nobody ends by itself, so it may be asked for twice.

@@ -19,7 +19,7 @@ import io.grpc.util.ForwardingLoadBalancerHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributes calls over the store's members in turn, skipping members that have stopped responding. Their
+ * Sends writes to the store's leader and other calls to the members in turn, skipping members that have stopped responding. Their
  * connections can look healthy for long: after a power failure nothing closes them, and gRPC notices after {@value
  * EtcdConnection#KEEP_ALIVE_SECONDS} s at the earliest. If no member responds, as during an election, all of them are
  * used.
@@ -106,18 +106,30 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             helper.updateBalancingState(state, new SubchannelPicker() {
                 @Override
                 public PickResult pickSubchannel(PickSubchannelArgs args) {
-                    PickResult first = picker.pickSubchannel(args);
-                    PickResult pick = first;
-                    for (int i = 0; i < PICKS; i++) {
-                        Member member = member(pick);
-                        if (member == null || !member.isSilent()) {
-                            return counted(pick, member, args);
-                        }
-                        pick = picker.pickSubchannel(args);
-                    }
-                    return counted(first, member(first), args);
+                    return counted(pick(picker, args), args);
                 }
             });
+        }
+
+        private static PickResult pick(SubchannelPicker turns, PickSubchannelArgs args) {
+            SentCall write = args.getCallOptions().getOption(SentCall.OPTION);
+            long leaderId = write == null ? StoreLeader.UNKNOWN : write.leaderId();
+            PickResult pick = turns.pickSubchannel(args);
+            PickResult best = pick;
+            for (int i = 0; i < PICKS; i++) {
+                Member member = member(pick);
+                if (member == null) {
+                    return pick;
+                }
+                if (!member.isSilent()) {
+                    if (member.mayBe(leaderId)) {
+                        return pick;
+                    }
+                    best = pick;
+                }
+                pick = turns.pickSubchannel(args);
+            }
+            return best;
         }
 
         private boolean hasAnsweredSince(long nanos) {
@@ -131,7 +143,8 @@ final class MemberBalancer extends ForwardingLoadBalancer {
         }
 
         /** Streams are silent by nature: only what has one answer counts. */
-        private static PickResult counted(PickResult pick, @Nullable Member member, PickSubchannelArgs args) {
+        private static PickResult counted(PickResult pick, PickSubchannelArgs args) {
+            Member member = member(pick);
             return member == null || args.getMethodDescriptor().getType() != MethodType.UNARY
                     ? pick
                     : pick.copyWithStreamTracerFactory(member);
@@ -139,9 +152,10 @@ final class MemberBalancer extends ForwardingLoadBalancer {
     }
 
     /** What is known of a member: since when calls wait for it without a word, and when it got the last one. */
-    private static final class Member extends ClientStreamTracer.Factory {
+    private static final class Member extends ClientStreamTracer.Factory implements SentCall.Recipient {
         private final LongSupplier nanoTime;
         private final LongPredicate anyAnsweredSince;
+        private volatile long id = StoreLeader.UNKNOWN;
         private int waiting;
         private boolean unheard;
         private long unheardSinceNanos;
@@ -158,8 +172,19 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             return hasAnswered && answeredNanos - nanos > 0;
         }
 
-        /** Whether it is of no use to wait for it. Others are asked without its lock. */
-        boolean isLost() {
+        @Override
+        public void identified(long memberId) {
+            id = memberId;
+        }
+
+        /** Whether it is that member, or either is not known: its first answer will tell. */
+        boolean mayBe(long memberId) {
+            return id == memberId || id == StoreLeader.UNKNOWN || memberId == StoreLeader.UNKNOWN;
+        }
+
+        /** Others are asked without its lock. */
+        @Override
+        public boolean isLost() {
             long since;
             synchronized (this) {
                 since = unheardSinceNanos;
@@ -201,7 +226,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             called();
             SentCall call = info.getCallOptions().getOption(SentCall.OPTION);
             if (call != null) {
-                call.sentTo(this::isLost);
+                call.sentTo(this);
             }
             return new ClientStreamTracer() {
                 private boolean answered;
