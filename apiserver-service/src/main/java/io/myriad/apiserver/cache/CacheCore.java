@@ -29,7 +29,6 @@ final class CacheCore {
 
     private final ResourceStore store;
     private final CacheMemory memory;
-    private final CacheLimits limits;
     private final LongSupplier nanoTime;
     private final Feed feed;
     private final EventHistory history;
@@ -56,7 +55,6 @@ final class CacheCore {
      */
     CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, Feed feed, LongSupplier nanoTime) {
         this.store = store;
-        this.limits = limits;
         this.nanoTime = nanoTime;
         this.feed = feed;
         this.memory = feed.memory();
@@ -237,8 +235,7 @@ final class CacheCore {
         CacheEvent event = new CacheEvent(history.nextSequence(), change.revision(), before, after, seconds());
         tree = after == null ? tree.without(place.namespace(), place.name()) : tree.with(after);
         count((after == null ? 0 : CacheMemory.sizeOf(after)) - (before == null ? 0 : CacheMemory.sizeOf(before)));
-        history.append(event);
-        topics.append(event);
+        history.append(event, topics.append(event));
         batch.add(event);
     }
 
@@ -275,7 +272,7 @@ final class CacheCore {
     /** Forgets what is too old, or has been compacted in the store. */
     void trim(long compactedRevision) {
         history.trim(seconds());
-        topics.trim(seconds(), (int) TimeUnit.MILLISECONDS.toSeconds(limits.historyMillis()));
+        topics.trim();
         history.forgetCheckpoints(compactedRevision);
     }
 }

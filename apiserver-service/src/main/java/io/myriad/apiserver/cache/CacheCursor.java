@@ -27,6 +27,8 @@ final class CacheCursor implements WatchCursor {
     private final AtomicBoolean idle = new AtomicBoolean(true);
 
     private @Nullable Topic topic;
+    /** The {@link Fingerprint} of its events. */
+    private long wanted;
     private @Nullable Iterator<CachedObject> initial;
     private boolean initialEndDue;
     /** The version from which the watch starts; older events are not for it, nor are bookmarks. */
@@ -47,6 +49,7 @@ final class CacheCursor implements WatchCursor {
     /** Subscribes; from here on the watch is woken. Done before {@link #start}, so that nothing comes in between. */
     void subscribe() {
         topic = core.topics().subscribe(this, core.topics().keyFor(filter));
+        wanted = core.topics().fingerprintOf(filter);
     }
 
     /**
@@ -138,7 +141,9 @@ final class CacheCursor implements WatchCursor {
             return tooOld();
         }
         while (position < state.sequence()) {
-            long sequence = topic == null ? position + 1 : topic.next(position);
+            long sequence = topic == null
+                    ? position + 1
+                    : core.history().skipOthers(topic.next(position), state.sequence(), wanted);
             if (sequence > state.sequence()) {
                 position = state.sequence();
                 return null;

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.cache;
 
+import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -17,9 +18,41 @@ import io.myriad.apiserver.storage.CachedObject;
  * event carries its number, so a slot that was overwritten is detected. Numbers continue when the history is cleared.
  */
 final class EventHistory {
+    /** Events with their {@link Fingerprint}s, which lie side by side so that thousands are compared in microseconds. */
+    private static final class Ring {
+        final AtomicReferenceArray<CacheEvent> events;
+        final long[] fingerprints;
+
+        Ring(int capacity) {
+            events = new AtomicReferenceArray<>(capacity);
+            fingerprints = new long[capacity];
+        }
+
+        int capacity() {
+            return fingerprints.length;
+        }
+
+        int slot(long sequence) {
+            return (int) sequence & fingerprints.length - 1;
+        }
+
+        void put(CacheEvent event, long fingerprint) {
+            int slot = slot(event.sequence());
+            VarHandle.storeStoreFence(); // whoever sees this fingerprint sees that the slot's former event is gone
+            fingerprints[slot] = fingerprint;
+            events.setRelease(slot, event);
+        }
+
+        @Nullable
+        CacheEvent at(long sequence) {
+            CacheEvent event = events.getAcquire(slot(sequence));
+            return event != null && event.sequence() == sequence ? event : null;
+        }
+    }
+
     private final CacheLimits limits;
     private final CacheMemory memory;
-    private volatile AtomicReferenceArray<CacheEvent> ring;
+    private volatile Ring ring;
     /** The number of the oldest event; one more than {@link #last} when there is none. */
     private volatile long first = 1;
     /** The last revision that is forgotten: a watch may start from it, not from an older one. */
@@ -32,7 +65,7 @@ final class EventHistory {
     EventHistory(CacheLimits limits, CacheMemory memory) {
         this.limits = limits;
         this.memory = memory;
-        this.ring = new AtomicReferenceArray<>(Integer.highestOneBit(Math.max(2, limits.historyMin())));
+        this.ring = new Ring(Integer.highestOneBit(Math.max(2, limits.historyMin())));
     }
 
     /** The number of the next event. */
@@ -41,16 +74,16 @@ final class EventHistory {
     }
 
     /** Adds an event with {@link #nextSequence}, forgetting the oldest ones where there is no room. */
-    void append(CacheEvent event) {
-        while (last - first + 1 == ring.length()) {
-            if (ring.length() < limits.historyMax()
+    void append(CacheEvent event, long fingerprint) {
+        while (last - first + 1 == ring.capacity()) {
+            if (ring.capacity() < limits.historyMax()
                     && event.seconds() - oldest().seconds() < limits.historyMillis() / 1_000) {
-                resize(ring.length() * 2);
+                resize(ring.capacity() * 2);
             } else {
                 forgetOldest();
             }
         }
-        ring.setRelease(slot(ring, event.sequence()), event);
+        ring.put(event, fingerprint);
         last = event.sequence();
         retain(event.retainedBytes());
     }
@@ -78,9 +111,9 @@ final class EventHistory {
                 && nowSeconds - oldest().seconds() > limits.historyMillis() / 1_000) {
             forgetOldest();
         }
-        while (ring.length() / 2 >= Integer.highestOneBit(limits.historyMin())
-                && last - first + 1 < ring.length() / 4) {
-            resize(ring.length() / 2);
+        while (ring.capacity() / 2 >= Integer.highestOneBit(limits.historyMin())
+                && last - first + 1 < ring.capacity() / 4) {
+            resize(ring.capacity() / 2);
         }
     }
 
@@ -90,11 +123,11 @@ final class EventHistory {
         first = last + 1;
         retain(-retainedBytes);
         checkpoints.clear();
-        ring = new AtomicReferenceArray<>(Integer.highestOneBit(Math.max(2, limits.historyMin())));
+        ring = new Ring(Integer.highestOneBit(Math.max(2, limits.historyMin())));
     }
 
     private CacheEvent oldest() {
-        CacheEvent event = ring.getPlain(slot(ring, first));
+        CacheEvent event = ring.at(first);
         if (event == null) {
             throw new IllegalStateException("event " + first + " of " + last + " is missing");
         }
@@ -105,7 +138,7 @@ final class EventHistory {
         CacheEvent event = oldest();
         forgotten = event.revision();
         retain(-event.retainedBytes());
-        ring.setRelease(slot(ring, first), null);
+        ring.events.setRelease(ring.slot(first), null);
         first = event.sequence() + 1;
         while (!checkpoints.isEmpty() && checkpoints.firstEntry().getValue().sequence() < event.sequence()) {
             checkpoints.pollFirstEntry();
@@ -113,23 +146,38 @@ final class EventHistory {
     }
 
     private void resize(int capacity) {
-        AtomicReferenceArray<CacheEvent> resized = new AtomicReferenceArray<>(capacity);
+        Ring resized = new Ring(capacity);
         for (long sequence = first; sequence <= last; sequence++) {
-            resized.setPlain(slot(resized, sequence), ring.getPlain(slot(ring, sequence)));
+            int slot = ring.slot(sequence);
+            resized.put(ring.events.getPlain(slot), ring.fingerprints[slot]);
         }
         ring = resized;
-    }
-
-    private static int slot(AtomicReferenceArray<CacheEvent> ring, long sequence) {
-        return (int) sequence & ring.length() - 1;
     }
 
     /** The event of a number up to the last one published, or null when it is forgotten. */
     @Nullable
     CacheEvent at(long sequence) {
-        AtomicReferenceArray<CacheEvent> current = ring;
-        CacheEvent event = current.getAcquire(slot(current, sequence));
-        return event != null && event.sequence() == sequence ? event : null;
+        return ring.at(sequence);
+    }
+
+    /**
+     * The number of the first event from {@code from} on that may be about the wanted values; one more than {@code to} when there
+     * is none. If {@code from} is forgotten, nothing is skipped.
+     *
+     * @param to the last published number
+     * @param wanted a {@link Fingerprint}
+     */
+    long skipOthers(long from, long to, long wanted) {
+        Ring current = ring;
+        if (to - from >= current.capacity()) {
+            return from;
+        }
+        long sequence = from;
+        while (sequence <= to && !Fingerprint.mayContain(current.fingerprints[current.slot(sequence)], wanted)) {
+            sequence++;
+        }
+        VarHandle.acquireFence(); // slots are reused in order: none has been if the first one still has its event
+        return current.at(from) == null ? from : sequence;
     }
 
     /** The oldest revision that a watch may start from. */
@@ -142,7 +190,7 @@ final class EventHistory {
     }
 
     int capacity() {
-        return ring.length();
+        return ring.capacity();
     }
 
     /**

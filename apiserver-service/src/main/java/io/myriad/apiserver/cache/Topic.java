@@ -9,8 +9,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * instead of skipping all others, so ten thousand watches on the pods of one node each cost nothing while pods of
  * other nodes change.
  *
- * <p>The log is short. A cursor that has fallen behind it, or is older than the topic, walks the full history until
- * the log covers its position. Only the writer appends; each log is immutable and published before the snapshot whose
+ * <p>The log is short. A cursor that has fallen behind it, or is older than the topic, searches the history by
+ * {@link Fingerprint} until the log covers its position. Only the writer appends; each log is immutable and published before the snapshot whose
  * events it refers to.
  */
 final class Topic {

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.cache;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,17 +20,8 @@ import io.myriad.apiserver.storage.Indexer;
  * <p>Watches subscribe on any thread through {@link #registry}; the writer has maps of its own, which it updates from
  * a queue at both ends of a batch. A watch that subscribes during a batch is woken after it, because the batch's
  * events may already have passed its topic; one that subscribes after the batch reads the published snapshot itself.
- *
- * <p>A topic is kept for a while after its last watch. Watches that were interrupted together, such as those of all nodes
- * of a network, then find the events that they missed in it instead of walking the whole history.
  */
 final class Topics {
-    /** Topics without a watch; when there are more, the oldest go early. */
-    static final int UNWATCHED_MAX = 1 << 16;
-
-    /** @param seconds when the topic was seen without a watch, in seconds of the cache's clock */
-    private record Unwatched(Topic topic, int seconds) {}
-
     private final Indexer indexer;
     private final @Nullable String field;
     private final CopyOnWriteArrayList<CacheCursor> unselective = new CopyOnWriteArrayList<>();
@@ -44,7 +34,6 @@ final class Topics {
     private final Map<String, Topic> byObject = new HashMap<>();
     private final Map<String, Topic> byField = new HashMap<>();
     private final List<Topic> touched = new ArrayList<>();
-    private final ArrayDeque<Unwatched> unwatched = new ArrayDeque<>();
 
     /**
      * @param indexer reads the field
@@ -68,6 +57,15 @@ final class Topics {
                     : new Topic.Key(Topic.Aspect.OBJECT, filter.namespace() + "/" + name);
         }
         return filter.namespace().isEmpty() ? null : new Topic.Key(Topic.Aspect.NAMESPACE, filter.namespace());
+    }
+
+    /** What the {@link Fingerprint} of every event for a selection contains. */
+    long fingerprintOf(SelectionFilter filter) {
+        String value = field == null ? null : filter.requiredValue(field);
+        String name = filter.name();
+        return (value == null ? Fingerprint.NONE : Fingerprint.of(value))
+                | (name == null ? Fingerprint.NONE : Fingerprint.of(name))
+                | (filter.namespace().isEmpty() ? Fingerprint.NONE : Fingerprint.of(filter.namespace()));
     }
 
     /** Adds a watch. Answers with its topic, or null when it watches everything. */
@@ -105,21 +103,11 @@ final class Topics {
         return registry.size();
     }
 
-    /**
-     * Removes topics that have had no watch for as long as the history reaches. Writer only.
-     *
-     * @param historySeconds how long events are kept
-     */
-    void trim(int nowSeconds, int historySeconds) {
+    /** Removes topics without a watch. Writer only. */
+    void trim() {
         Topic topic;
         while ((topic = abandoned.poll()) != null) {
-            unwatched.add(new Unwatched(topic, nowSeconds));
-        }
-        Unwatched oldest;
-        while ((oldest = unwatched.peek()) != null
-                && (nowSeconds - oldest.seconds > historySeconds || unwatched.size() > UNWATCHED_MAX)) {
-            unwatched.remove();
-            registry.computeIfPresent(oldest.topic.key(), (key, registered) -> {
+            registry.computeIfPresent(topic.key(), (key, registered) -> {
                 if (registered.cursors().isEmpty()) {
                     news.add(registered);
                     return null;
@@ -153,8 +141,8 @@ final class Topics {
         }
     }
 
-    /** Notes an event for its topics. Writer only. */
-    void append(CacheEvent event) {
+    /** Notes an event for its topics, and returns its {@link Fingerprint}. Writer only. */
+    long append(CacheEvent event) {
         CachedObject object = event.object();
         if (!byNamespace.isEmpty()) {
             touch(byNamespace.get(object.namespace()), event);
@@ -165,16 +153,17 @@ final class Topics {
         if (!byObject.isEmpty()) {
             touch(byObject.get(object.namespace() + "/" + object.name()), event);
         }
-        if (field != null && !byField.isEmpty()) {
-            CachedObject before = event.before();
-            CachedObject after = event.after();
-            if (before != null) {
-                touch(byField.get(indexer.field(before, field)), event);
-            }
-            if (after != null) {
-                touch(byField.get(indexer.field(after, field)), event);
-            }
+        return Fingerprint.of(object.namespace()) | Fingerprint.of(object.name())
+                | appendByField(event.before(), event) | appendByField(event.after(), event);
+    }
+
+    private long appendByField(@Nullable CachedObject version, CacheEvent event) {
+        if (field == null || version == null) {
+            return Fingerprint.NONE;
         }
+        String value = indexer.field(version, field);
+        touch(byField.get(value), event);
+        return Fingerprint.of(value);
     }
 
     private void touch(@Nullable Topic topic, CacheEvent event) {

@@ -20,7 +20,7 @@ class EventHistoryTest {
     private void write(String name, long revision, int seconds, int bytes) {
         CachedObject before = tree.get("", name);
         CachedObject after = new CachedObject("", name, new byte[bytes], revision);
-        history.append(new CacheEvent(history.nextSequence(), revision, before, after, seconds));
+        history.append(new CacheEvent(history.nextSequence(), revision, before, after, seconds), Fingerprint.of(name));
         tree = tree.with(after);
         state = new CacheState(tree, revision, history.nextSequence() - 1, 1, true);
         history.checkpoint(state);
@@ -47,6 +47,24 @@ class EventHistoryTest {
         assertThat(history.capacity()).isEqualTo(32);
         write("y", 400, 100, 0);
         assertThat(history.at(101).revision()).isEqualTo(400);
+    }
+
+    @Test
+    void skipsEventsOfOtherObjectsButNoneThatAreForgotten() {
+        history.clear(100);
+        for (int i = 1; i <= 100; i++) {
+            write(i % 30 == 0 ? "wanted" : "other", 100 + 2 * i, 0, 0);
+        }
+        long wanted = Fingerprint.of("wanted");
+        assertThat(history.skipOthers(37, 100, wanted)).isEqualTo(60);
+        assertThat(history.skipOthers(60, 100, wanted)).isEqualTo(60);
+        assertThat(history.skipOthers(61, 80, wanted)).as("not published yet").isEqualTo(81);
+        assertThat(history.skipOthers(91, 100, wanted)).isEqualTo(101);
+        assertThat(history.skipOthers(20, 100, wanted)).as("overwritten").isEqualTo(20);
+        assertThat(history.skipOthers(20, 50, wanted)).as("overwritten while it is read").isEqualTo(20);
+
+        history.trim(11);
+        assertThat(history.skipOthers(91, 100, wanted)).as("too old").isEqualTo(91);
     }
 
     @Test
