@@ -24,6 +24,7 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.SslHandler;
@@ -35,6 +36,7 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
     /** A connection takes whole chunks of a long body at a time. */
     private static final WriteBufferWaterMark CONNECTION_WATER_MARK = new WriteBufferWaterMark(FramedChunk.BYTES,
             2 * FramedChunk.BYTES);
+    private static final int FLUSHES_TOGETHER = 64;
     private static final int MAX_LINE_BYTES = 16 << 10;
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
@@ -73,6 +75,8 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
                 .decoderEnforceMaxRstFramesPerWindow(limits.maxResets(), HttpListener.RESET_WINDOW_SECONDS)
                 .gracefulShutdownTimeoutMillis(-1).validateHeaders(true).build();
         pipeline.addLast(codec);
+        // Answers that are ready at the same time share a TLS record and a system call.
+        pipeline.addLast(new FlushConsolidationHandler(FLUSHES_TOGETHER, true));
         pipeline.addLast(new Http2KeepAlive(listener, codec.connection()));
         pipeline.addLast(new Http2MultiplexHandler(new ChannelInitializer<Channel>() {
             @Override

@@ -103,7 +103,9 @@ final class WatchResponse implements WatchLoops.Turn {
 
     private void scheduleBookmark() {
         if (bookmarks) {
-            long delay = BOOKMARK_SECONDS * 1000L - random.nextInt(BOOKMARK_JITTER_SECONDS * 1000);
+            // At whole seconds of the clock, so that the bookmarks of a connection are sent together.
+            long delay = TimeUnit.SECONDS.toNanos((long) BOOKMARK_SECONDS - random.nextInt(BOOKMARK_JITTER_SECONDS))
+                    - Math.floorMod(System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
             nextBookmark = stream.loop().schedule(() -> {
                 if (!over) {
                     if (slowEvents) {
@@ -115,7 +117,7 @@ final class WatchResponse implements WatchLoops.Turn {
                     }
                     scheduleBookmark();
                 }
-            }, delay, TimeUnit.MILLISECONDS);
+            }, delay, TimeUnit.NANOSECONDS);
         }
     }
 
