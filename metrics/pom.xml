@@ -8,5 +8,11 @@
   </parent>
   <artifactId>metrics</artifactId>
   <description>What every service tells about its process, and the text form of metrics</description>
+  <dependencies>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+  </dependencies>
 
 </project>

@@ -12,7 +12,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
-import io.myriad.management.LogMarkers;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Limits repeated log messages of libraries, and those that services mark as {@link LogMarkers#MAY_FLOOD}:

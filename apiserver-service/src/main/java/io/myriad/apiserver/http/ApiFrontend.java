@@ -19,7 +19,7 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.Impersonation;
 import io.myriad.apiserver.flowcontrol.Flow;
-import io.myriad.management.LogMarkers;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * The filter chain of every request, in the order of kube-apiserver: audit ID, authentication, impersonation, limits,

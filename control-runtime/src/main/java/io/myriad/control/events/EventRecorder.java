@@ -24,6 +24,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Sends Events in the background: {@link #record} only adds them to a bounded queue. When the queue is full, events
@@ -106,7 +107,7 @@ public final class EventRecorder implements AutoCloseable {
         if (why instanceof StatusException || why instanceof TransportException) {
             log.debug("event {} of {} not written: {}", event.reason(), event.about(), why.getMessage());
         } else {
-            log.error("Failed to write event {} for {}", event.reason(), event.about(), why);
+            log.error(LogMarkers.MAY_FLOOD, "Failed to write event {} for {}", event.reason(), event.about(), why);
         }
     }
 

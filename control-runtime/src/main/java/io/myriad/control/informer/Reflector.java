@@ -23,6 +23,7 @@ import io.myriad.control.client.TransportException;
 import io.myriad.control.client.Watch;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Lists and watches a collection and passes its state and changes to sinks.
@@ -191,7 +192,7 @@ final class Reflector implements AutoCloseable {
             list("", 0); // the pages took longer than the server keeps history: all at once
             return;
         }
-        log.warn("Failed to list {}, retrying: {}", path, cause.getMessage());
+        log.warn(LogMarkers.MAY_FLOOD, "Failed to list {}, retrying: {}", path, cause.getMessage());
         pause();
     }
 
@@ -213,7 +214,8 @@ final class Reflector implements AutoCloseable {
                 log.debug("Failed to get the resource version of {}", path, error);
                 pause();
             } else if (isOlder(version, resourceVersion)) {
-                log.warn("Resource version of {} went back from {} to {}, relisting", path, resourceVersion, version);
+                log.warn(LogMarkers.MAY_FLOOD, "Resource version of {} went back from {} to {}, relisting", path,
+                        resourceVersion, version);
                 resourceVersion = "";
                 proceed();
             } else {
@@ -299,7 +301,7 @@ final class Reflector implements AutoCloseable {
             int code = code(why);
             long lastedNanos = timing.nanoTime.getAsLong() - startNanos;
             if (code == 410) {
-                log.info("Watch of {} expired, relisting", path);
+                log.info(LogMarkers.MAY_FLOOD, "Watch of {} expired, relisting", path);
                 resourceVersion = "";
                 pause();
             } else if (listing && (code == 400 || code == 422)) {
@@ -313,7 +315,7 @@ final class Reflector implements AutoCloseable {
                 proceed();
             } else {
                 if (why != null && !(why instanceof TransportException)) {
-                    log.warn("Watch of {} failed, retrying: {}", path, why.toString());
+                    log.warn(LogMarkers.MAY_FLOOD, "Watch of {} failed, retrying: {}", path, why.toString());
                 } else {
                     log.debug("Watch of {} was interrupted", path, why);
                 }

@@ -36,6 +36,7 @@ import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Taint;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Monitors the Leases and statuses of nodes. A node without a heartbeat for the grace period gets the conditions
@@ -253,7 +254,7 @@ public final class NodeLifecycleController implements Controller {
             answered = true;
             String here = leases.get(LEASE_NAMESPACE, name);
             if (!there.equals(here)) {
-                log.warn("Lease watch is behind, skipping the health check of node {}", name);
+                log.warn(LogMarkers.MAY_FLOOD, "Lease watch is behind, skipping the health check of node {}", name);
                 return true;
             }
         } catch (StatusException e) {

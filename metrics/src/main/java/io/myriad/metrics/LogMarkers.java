@@ -1,4 +1,4 @@
-package io.myriad.management;
+package io.myriad.metrics;
 
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
