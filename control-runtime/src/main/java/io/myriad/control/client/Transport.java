@@ -38,6 +38,11 @@ import io.myriad.control.http.ServerConnection;
  */
 final class Transport implements AutoCloseable {
     private static final long SWEEP_MILLIS = 5_000;
+    /**
+     * Watches that wait for the beginning of their answer; others wait to be sent. When a server dies, all of its watches go to
+     * another one, whose queues hold 300 requests of a client.
+     */
+    static final int OPENING_WATCHES_MAX = 100;
     private static final byte[] NO_BODY = {};
 
     private final ClientOptions options;
@@ -48,6 +53,7 @@ final class Transport implements AutoCloseable {
     private final Connections connections;
     private final ScheduledThreadPoolExecutor timer;
     private final Set<RunningWatch> watches = ConcurrentHashMap.newKeySet();
+    private final ConcurrencyLimit openingWatches;
     final ConcurrencyLimit limit;
     final ClientMetrics metrics;
     final RandomGenerator random;
@@ -63,6 +69,7 @@ final class Transport implements AutoCloseable {
         this.network = new Network(options.credentials().trust(), executor);
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
+        this.openingWatches = new ConcurrencyLimit(OPENING_WATCHES_MAX, executor, nanoTime);
         this.timer = new ScheduledThreadPoolExecutor(1,
                 Thread.ofPlatform().daemon().name("api-client-timer").factory());
         this.timer.setRemoveOnCancelPolicy(true);
@@ -72,6 +79,7 @@ final class Transport implements AutoCloseable {
         registry.gauge("rest_client_open_connections", tags, connections, Connections::count);
         registry.gauge("rest_client_concurrency_limit", tags, limit, ConcurrencyLimit::limit);
         registry.gauge("rest_client_waiting_requests", tags, limit, ConcurrencyLimit::waiting);
+        registry.gauge("rest_client_waiting_watches", tags, openingWatches, ConcurrencyLimit::waiting);
         registry.gauge("rest_client_open_streams", tags, connections, Connections::streams);
     }
 
@@ -192,7 +200,11 @@ final class Transport implements AutoCloseable {
     Watch watch(ApiRequest request, WatchListener listener) {
         RunningWatch watch = new RunningWatch(request, listener);
         watches.add(watch);
-        watch.start();
+        try {
+            openingWatches.submit(watch, false);
+        } catch (TransportException tooMany) {
+            watch.endUnsent(tooMany);
+        }
         return watch;
     }
 
@@ -229,13 +241,16 @@ final class Transport implements AutoCloseable {
         watches.forEach(RunningWatch::close);
         connections.close();
         limit.close();
+        openingWatches.close();
         timer.shutdown(); // What waits for another attempt fails then.
     }
 
     /** One watch on the wire, from the request to {@code closed}. */
-    private final class RunningWatch implements Watch {
+    private final class RunningWatch implements Watch, ConcurrencyLimit.Request {
         private final ApiRequest request;
         private final WatchListener listener;
+        /** Without an answer, which would change the limit: one resource that is not served must not hold up the others. */
+        private final CompletableFuture<Answer> begun = new CompletableFuture<>();
         private volatile @Nullable Attempt attempt;
         private volatile @Nullable WatchStream stream;
         private volatile boolean stopped;
@@ -245,24 +260,40 @@ final class Transport implements AutoCloseable {
             this.listener = listener;
         }
 
-        void start() {
+        @Override
+        public @Nullable CompletableFuture<Answer> send() {
+            if (stopped) {
+                endUnsent(null);
+                return null;
+            }
             Attempt started;
             try {
                 started = attempt(request, new Receiver());
             } catch (TransportException e) {
-                watches.remove(this);
-                listener.closed(e);
-                return;
+                endUnsent(e);
+                return null;
             }
             attempt = started;
             started.answer.whenComplete((response, error) -> finish(started, response, error));
             if (stopped) {
                 started.answer.cancel(true);
             }
+            return begun;
+        }
+
+        @Override
+        public void answered(@Nullable Answer answer, @Nullable Throwable error) {
+            // The listener hears of it from the receiver.
+        }
+
+        void endUnsent(@Nullable TransportException why) {
+            watches.remove(this);
+            listener.closed(why);
         }
 
         private void finish(Attempt started, @Nullable Answer response, @Nullable Throwable error) {
             watches.remove(this);
+            begun.complete(null);
             WatchStream opened = stream;
             Throwable why;
             if (stopped || error instanceof RuntimeException && !(error instanceof CancellationException)) {
@@ -288,15 +319,16 @@ final class Transport implements AutoCloseable {
             @Override
             public void head(int status, Function<String, @Nullable String> fields) {
                 super.head(status, fields);
+                begun.complete(null);
                 if (status != 200) {
                     return;
                 }
                 String type = fields.apply("content-type");
-                WatchStream begun = new WatchStream(listener, type != null && type.startsWith(ApiRequest.PROTOBUF),
+                WatchStream events = new WatchStream(listener, type != null && type.startsWith(ApiRequest.PROTOBUF),
                         nanoTime);
-                opened = begun;
-                stream = begun;
-                orGiveUp(begun::open);
+                opened = events;
+                stream = events;
+                orGiveUp(events::open);
             }
 
             @Override

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -171,6 +172,39 @@ class Http2ClientTest {
             for (CompletableFuture<ApiResponse> one : answers) {
                 assertThat(one.get(30, TimeUnit.SECONDS).code()).isEqualTo(200);
             }
+        }
+    }
+
+    @Test
+    void manyWatchesAreOpenedAFewAtATime() throws Exception {
+        Semaphore closed = new Semaphore(0);
+        WatchListener listener = new WatchListener() {
+            @Override
+            public void event(EventType type, ApiObject object) {}
+
+            @Override
+            public void closed(@Nullable Throwable why) {
+                closed.release();
+            }
+        };
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        int all = Transport.OPENING_WATCHES_MAX + 5;
+        try (ScriptedHttp2Server server = server("127.0.0.1", 1_000)) {
+            try (ApiClient client = ApiClient.create(options(server.uri()), meters)) {
+                for (int i = 0; i < all; i++) {
+                    client.watch(MAPS, new Selection("", "", false), new WatchOptions("", false, 0), listener);
+                }
+                Gauge waiting = meters.get("rest_client_waiting_watches").gauge();
+                assertThat(waiting.value()).isEqualTo(5);
+
+                server.next().begin();
+                server.next().stream().close();
+                for (int i = 0; i < Transport.OPENING_WATCHES_MAX; i++) {
+                    server.next();
+                }
+                assertThat(waiting.value()).as("after one has begun and one has failed").isEqualTo(3);
+            }
+            assertThat(closed.tryAcquire(all, 30, TimeUnit.SECONDS)).as("all hear of their end").isTrue();
         }
     }
 
