@@ -9,6 +9,8 @@ import io.myriad.apiserver.authorization.Authorizer.Attributes;
 
 /** Where the requests of a flow schema go: a priority level. */
 public final class Flow {
+    private static final String LEADER_ELECTION = "leader-election";
+
     private final FlowSchema schema;
     private final Level level;
     private final FlowMetrics metrics;
@@ -103,9 +105,12 @@ public final class Flow {
         return level.configuration.uid();
     }
 
-    /** Whether its requests are always served. */
-    public boolean exempt() {
-        return level.configuration.exempt();
+    /**
+     * Whether even an overloaded server serves its requests. Those of leader elections are few, and a change of leaders would add
+     * to the load.
+     */
+    public boolean isVital() {
+        return level.configuration.exempt() || level.configuration.name().equals(LEADER_ELECTION);
     }
 
     /** The most seats that a single request should have, so that large ones do not stop all others. */

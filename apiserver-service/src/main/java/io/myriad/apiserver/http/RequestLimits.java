@@ -55,7 +55,7 @@ final class RequestLimits {
         if (!flow.levelUid().isEmpty()) {
             headers.set("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
         }
-        Flow.Seats seats = overload.refuses() && !flow.exempt()
+        Flow.Seats seats = overload.refuses() && !flow.isVital()
                 ? null
                 : flow.take(request, Math.min(seats(call, info), flow.widest()));
         if (seats == null || seats.waits() && !await(seats, request.user().name(), call)) {
