@@ -339,7 +339,8 @@ final class ApiserverRuntime implements Service {
     public void start() throws IOException {
         storages.start();
         admission.start();
-        storages.compactEvery(store.compactor()::turn, options.store().compactionInterval().toMillis());
+        Duration interval = options.store().compactionInterval();
+        storages.compactEvery(interval, store.compactor(interval, clock)::turn);
         ConnectionBalance balance = new ConnectionBalance(store, options.store().prefix() + "/",
                 UUID.randomUUID().toString());
         announcements.add(balance);

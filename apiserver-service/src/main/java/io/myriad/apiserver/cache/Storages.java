@@ -12,7 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -51,6 +51,8 @@ public final class Storages implements AutoCloseable {
      * are cached all the same, because their memory is counted there.
      */
     private static final Duration EVENTS_DEFERRAL = Duration.ofMinutes(2);
+    /** Before the first compaction, as caches begin with what it would remove, and after one that has failed. */
+    private static final Duration COMPACTION_PAUSE = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(Storages.class);
 
     private final Schema schema;
@@ -209,23 +211,29 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * Compacts the main store's history regularly, taking turns with the other API servers; never with an interval of 0. The
-     * first turn is now: it learns which history can go after one interval.
+     * Compacts the main store's history regularly, taking turns with the other API servers; never with an interval of 0.
      *
-     * @param turn takes a turn and returns the compacted revision, as {@link Compactor#turn}
+     * @param turns as {@link Compactor#turn}
      */
-    public void compactEvery(LongSupplier turn, long intervalMillis) {
-        if (intervalMillis == 0) {
-            return;
+    public void compactEvery(Duration interval, Supplier<Compactor.Turn> turns) {
+        if (interval.isPositive()) {
+            Duration pause = interval.compareTo(COMPACTION_PAUSE) < 0 ? interval : COMPACTION_PAUSE;
+            compactAfter(pause, turns, pause);
         }
-        timer.scheduleWithFixedDelay(() -> {
+    }
+
+    private void compactAfter(Duration delay, Supplier<Compactor.Turn> turns, Duration pause) {
+        timer.schedule(() -> {
+            Duration next = pause;
             try {
-                mainFeed.compacted(turn.getAsLong());
+                Compactor.Turn turn = turns.get();
+                mainFeed.compacted(turn.compactedRevision());
+                next = turn.untilNext();
             } catch (StatusException failure) {
-                LOG.warn("Failed to compact the store, retrying in {} ms: {}", intervalMillis,
-                        failure.getMessage());
+                LOG.warn("Failed to compact the store, retrying in {} ms: {}", pause.toMillis(), failure.getMessage());
             }
-        }, 0, intervalMillis, TimeUnit.MILLISECONDS);
+            compactAfter(next, turns, pause);
+        }, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Ends all watches and stops; the stores stay open. */

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.storage;
 
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 import com.google.protobuf.ByteString;
@@ -10,40 +12,51 @@ import io.myriad.store.api.Compare;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RangeRequest;
+import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
 import io.myriad.store.api.mvcc.KeyValue;
 
 /**
- * Compacts the history of the store, one API server at a time, with the protocol of kube-apiserver, so that both
- * kinds of servers can take turns. Every server takes a {@link #turn} once per interval. The version of the key
- * {@link RevisionQuery#COMPACTION_KEY} counts turns: a server that finds it unchanged increments it, together with
- * the revision it saw one interval ago, and compacts up to that revision. The others read the new count and try again
- * after the next interval. History is therefore kept for at least one interval, and for at most two if a server dies.
+ * Compacts the history of the store once per interval, one API server at a time. The store says when: {@link #TIME_KEY} has
+ * the time of the last turn, and so was written at the revision that can go one interval later. Servers that are restarted more
+ * often than that compact all the same.
  *
- * <p>Not thread-safe.
+ * <p>As kube-apiserver does, each turn writes the compacted revision to {@link RevisionQuery#COMPACTION_KEY}, so that both
+ * kinds of servers can take turns. After a turn of a server that writes no time, the interval begins anew.
  */
 public final class Compactor {
-    private static final ByteString KEY = ByteString.copyFromUtf8(RevisionQuery.COMPACTION_KEY);
+    /** Its value is in milliseconds since 1970. */
+    private static final ByteString TIME_KEY = ByteString.copyFromUtf8("compact_time_key");
+    private static final ByteString REVISION_KEY = ByteString.copyFromUtf8(RevisionQuery.COMPACTION_KEY);
+
+    /**
+     * What a turn has found or done.
+     *
+     * @param compactedRevision up to where this or another server has compacted; 0 when none has
+     * @param untilNext when the next turn is due
+     */
+    public record Turn(long compactedRevision, Duration untilNext) {}
 
     private final KVGrpc.KVBlockingStub store;
     private final long timeoutMillis;
-    private long turns;
-    private long revision;
+    private final Duration interval;
+    private final InstantSource clock;
 
-    Compactor(KVGrpc.KVBlockingStub store, long timeoutMillis) {
+    Compactor(KVGrpc.KVBlockingStub store, long timeoutMillis, Duration interval, InstantSource clock) {
         this.store = store;
         this.timeoutMillis = timeoutMillis;
+        this.interval = interval;
+        this.clock = clock;
     }
 
     /**
-     * Takes a turn.
+     * Compacts if it is due. May be called at any time.
      *
-     * @return the revision up to which this or another server has compacted; 0 when none is known
-     * @throws io.myriad.api.StatusException when the store does not answer; the next turn tries again
+     * @throws io.myriad.api.StatusException when the store does not answer
      */
-    public long turn() {
+    public Turn turn() {
         try {
             return tryTurn();
         } catch (StatusRuntimeException failure) {
@@ -51,31 +64,52 @@ public final class Compactor {
         }
     }
 
-    private long tryTurn() {
-        TxnRequest request = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(KEY).setTarget(Compare.CompareTarget.VERSION)
-                        .setResult(Compare.CompareResult.EQUAL).setVersion(turns))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(KEY)
-                        .setValue(ByteString.copyFromUtf8(Long.toString(revision)))))
-                .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(KEY)))
+    private Turn tryTurn() {
+        TxnResponse read = deadline()
+                .txn(TxnRequest.newBuilder().addSuccess(get(REVISION_KEY)).addSuccess(get(TIME_KEY)).build());
+        KeyValue revision = found(read.getResponses(0).getResponseRange());
+        KeyValue time = found(read.getResponses(1).getResponseRange());
+        long compacted = RevisionQuery.number(revision.getValue());
+        long now = clock.millis();
+        long last = RevisionQuery.number(time.getValue());
+        Duration waited = Duration.ofMillis(now - last);
+        // A time far ahead is from a clock that was set back.
+        boolean timed = last > 0 && time.getModRevision() >= revision.getModRevision()
+                && waited.plus(interval).isPositive();
+        if (timed && waited.compareTo(interval) < 0) {
+            return new Turn(compacted, interval.minus(waited));
+        }
+        TxnRequest.Builder take = TxnRequest.newBuilder().addCompare(unchanged(REVISION_KEY, revision))
+                .addCompare(unchanged(TIME_KEY, time)).addSuccess(put(TIME_KEY, now));
+        if (timed) {
+            take.addSuccess(put(REVISION_KEY, time.getModRevision()));
+        }
+        if (deadline().txn(take.build()).getSucceeded() && timed) {
+            compacted = time.getModRevision();
+            deadline().compact(CompactionRequest.newBuilder().setRevision(compacted).build());
+        }
+        return new Turn(compacted, interval);
+    }
+
+    private static RequestOp get(ByteString key) {
+        return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
+    }
+
+    /** Without value and revision if there is no such key. */
+    private static KeyValue found(RangeResponse response) {
+        return response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
+    }
+
+    private static Compare unchanged(ByteString key, KeyValue seen) {
+        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL).setModRevision(seen.getModRevision()).build();
+    }
+
+    private static RequestOp put(ByteString key, long number) {
+        return RequestOp.newBuilder()
+                .setRequestPut(
+                        PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(Long.toString(number))))
                 .build();
-        TxnResponse response = deadline().txn(request);
-        long before = revision;
-        revision = response.getHeader().getRevision();
-        if (!response.getSucceeded()) {
-            if (response.getResponses(0).getResponseRange().getKvsCount() == 0) {
-                turns = 0;
-                return 0;
-            }
-            KeyValue entry = response.getResponses(0).getResponseRange().getKvs(0);
-            turns = entry.getVersion();
-            return RevisionQuery.compacted(entry.getValue());
-        }
-        turns++;
-        if (before > 0) {
-            deadline().compact(CompactionRequest.newBuilder().setRevision(before).build());
-        }
-        return before;
     }
 
     private KVGrpc.KVBlockingStub deadline() {

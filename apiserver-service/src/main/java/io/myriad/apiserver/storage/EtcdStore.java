@@ -2,6 +2,8 @@ package io.myriad.apiserver.storage;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -219,8 +221,8 @@ public final class EtcdStore implements KeyValueStore {
     }
 
     /** Takes turns with the store's other API servers in compacting its history. */
-    public Compactor compactor() {
-        return new Compactor(keyValues, timeoutMillis);
+    public Compactor compactor(Duration interval, InstantSource clock) {
+        return new Compactor(keyValues, timeoutMillis, interval, clock);
     }
 
     private KVGrpc.KVBlockingStub reading(long millis) {

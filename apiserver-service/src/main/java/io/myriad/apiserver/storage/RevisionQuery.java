@@ -106,11 +106,11 @@ final class RevisionQuery {
 
     private static KeyValueStore.Revisions revisions(RangeResponse response) {
         return new KeyValueStore.Revisions(response.getHeader().getRevision(),
-                response.getKvsCount() == 0 ? 0 : compacted(response.getKvs(0).getValue()));
+                response.getKvsCount() == 0 ? 0 : number(response.getKvs(0).getValue()));
     }
 
     /** The number in the value; 0 for what is none, which only somebody else can have written. */
-    static long compacted(ByteString value) {
+    static long number(ByteString value) {
         try {
             return Long.parseLong(value.toString(StandardCharsets.UTF_8));
         } catch (NumberFormatException unknown) {

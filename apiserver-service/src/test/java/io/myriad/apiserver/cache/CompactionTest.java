@@ -1,5 +1,6 @@
 package io.myriad.apiserver.cache;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -9,22 +10,27 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.storage.Compactor;
 import io.myriad.apiserver.storage.StorageKeys;
+import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class CompactionTest {
     @Test
-    void theFirstTurnIsTakenAtOnce() throws InterruptedException {
-        CountDownLatch turns = new CountDownLatch(1);
+    void turnsGoOnAfterOneHasFailed() throws InterruptedException {
+        CountDownLatch turns = new CountDownLatch(3);
         try (Storages storages = new Storages(Schema.builtin(), new StorageKeys("/registry/"),
                 new InMemoryKeyValueStore(new Random(1)), Map.of(), any -> Map.of(), new SimpleMeterRegistry(),
                 CacheFixture.SMALL)) {
-            storages.compactEvery(() -> {
+            storages.compactEvery(Duration.ofMillis(1), () -> {
                 turns.countDown();
-                return 0;
-            }, TimeUnit.HOURS.toMillis(1));
+                if (turns.getCount() == 1) {
+                    throw StorageStatus.unavailable("away");
+                }
+                return new Compactor.Turn(0, Duration.ofMillis(1));
+            });
             assertThat(turns.await(10, TimeUnit.SECONDS)).isTrue();
         }
     }

@@ -3,6 +3,9 @@ package io.myriad.apiserver.storage;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -279,20 +282,42 @@ abstract class EtcdStoreContract {
         }
     }
 
+    /** Each turn is that of a server that has just started. */
+    private Compactor.Turn compactionAt(long minutes) {
+        return store.compactor(Duration.ofMinutes(5), InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z")
+                .plus(Duration.ofMinutes(minutes)))).turn();
+    }
+
     @Test
-    void compactorsTakeTurns() throws Exception {
-        Compactor one = store.compactor();
-        Compactor two = store.compactor();
+    void historyIsCompactedOncePerIntervalHoweverOftenServersRestart() throws Exception {
         long before = store.create("/r/a", bytes("1"), 0);
-        assertThat(one.turn()).as("the first turn only learns the revision").isZero();
-        assertThat(two.turn()).as("the turn is taken").isZero();
+        assertThat(compactionAt(0)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(5)));
         long middle = store.replace("/r/a", before, bytes("2"), 0);
-        long compacted = one.turn();
+        assertThat(compactionAt(3)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(2)));
+
+        long compacted = compactionAt(5).compactedRevision();
         assertThat(compacted).isBetween(before, middle - 1);
-        assertThat(two.turn()).as("another's").isEqualTo(compacted);
         assertThat(store.range("/r/", "/r0", compacted, 10).items()).hasSize(1);
         assertThatThrownBy(() -> store.range("/r/", "/r0", compacted - 1, 10)).isInstanceOf(CompactedException.class);
         assertThat(store.revisions().compactedRevision()).isEqualTo(compacted);
-        assertThat(two.turn()).as("the first has stopped").isGreaterThan(compacted);
+
+        assertThat(compactionAt(6)).as("another's turn")
+                .isEqualTo(new Compactor.Turn(compacted, Duration.ofMinutes(4)));
+        assertThat(compactionAt(10).compactedRevision()).isGreaterThan(middle);
+    }
+
+    @Test
+    void theIntervalBeginsAnewAfterATurnOfKubeApiserver() {
+        compactionAt(0);
+        long theirs = store.create(RevisionQuery.COMPACTION_KEY, bytes("1"), 0);
+        assertThat(compactionAt(5)).isEqualTo(new Compactor.Turn(1, Duration.ofMinutes(5)));
+        assertThat(compactionAt(10).compactedRevision()).isGreaterThan(theirs);
+    }
+
+    @Test
+    void aClockThatIsSetBackDoesNotStopCompaction() {
+        compactionAt(1_000);
+        assertThat(compactionAt(0)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(5)));
+        assertThat(compactionAt(5).compactedRevision()).isPositive();
     }
 }
