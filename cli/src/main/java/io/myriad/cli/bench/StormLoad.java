@@ -48,7 +48,7 @@ final class StormLoad implements LoadGenerator {
         Latencies latencies = new Latencies();
         CountDownLatch left = new CountDownLatch(watches);
         AtomicInteger failures = new AtomicInteger();
-        try (ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS))) {
+        try (ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS), watches)) {
             long start = System.nanoTime();
             for (int i = 0; i < watches; i++) {
                 client.watch(ApiPath.of(Resources.PODS), nodes.get(i % nodes.size()), new WatchOptions("0", true, 0),

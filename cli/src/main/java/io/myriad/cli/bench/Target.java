@@ -60,8 +60,13 @@ final class Target implements AutoCloseable {
 
     /** A client with connections of its own, over which its requests are spread. Watches that they have no room for get more. */
     ApiClient connect(int connections) {
+        return connect(connections, connections * STREAMS_PER_CONNECTION);
+    }
+
+    /** @param atOnce how many requests it sends at once, and how many watches it opens at once */
+    ApiClient connect(int connections, int atOnce) {
         return ApiClient.create(ClientOptions.of(config, List.of(), USER_AGENT)
-                .withConnections(connections).withRequestsMax(connections * STREAMS_PER_CONNECTION)
+                .withConnections(connections).withRequestsMax(atOnce)
                 .withStreamsPerConnection(STREAMS_PER_CONNECTION),
                 new CompositeMeterRegistry());
     }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param credentials who we are and whom we trust
  * @param userAgent the User-Agent, which is also the manager name of fields we write: {@code kube-scheduler/myriad}
  * @param connections connections opened at once per server; requests are spread over them, and over more when they are full
- * @param requestsMax requests under way at most, watches not counted; see {@link ConcurrencyLimit}
+ * @param requestsMax requests under way at most, and as many watches that are being opened; see {@link ConcurrencyLimit}
  * @param streamsPerConnection requests and watches at a time on one connection; servers refuse more than they announce,
  *            kube-apiserver announces 100
  * @param requestTimeoutMillis from the sending of a request until the whole answer must be there, retries included; not

@@ -38,11 +38,6 @@ import io.myriad.control.http.ServerConnection;
  */
 final class Transport implements AutoCloseable {
     private static final long SWEEP_MILLIS = 5_000;
-    /**
-     * Watches that wait for the beginning of their answer; others wait to be sent. When a server dies, all of its watches go to
-     * another one, whose queues hold 300 requests of a client.
-     */
-    static final int OPENING_WATCHES_MAX = 100;
     private static final byte[] NO_BODY = {};
 
     private final ClientOptions options;
@@ -53,6 +48,7 @@ final class Transport implements AutoCloseable {
     private final Connections connections;
     private final ScheduledThreadPoolExecutor timer;
     private final Set<RunningWatch> watches = ConcurrentHashMap.newKeySet();
+    /** Of watches whose answer has not begun. When a server dies, all of its watches go to another one at once. */
     private final ConcurrencyLimit openingWatches;
     final ConcurrencyLimit limit;
     final ClientMetrics metrics;
@@ -69,7 +65,7 @@ final class Transport implements AutoCloseable {
         this.network = new Network(options.credentials().trust(), executor);
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
-        this.openingWatches = new ConcurrencyLimit(OPENING_WATCHES_MAX, executor, nanoTime);
+        this.openingWatches = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
         this.timer = new ScheduledThreadPoolExecutor(1,
                 Thread.ofPlatform().daemon().name("api-client-timer").factory());
         this.timer.setRemoveOnCancelPolicy(true);

@@ -188,9 +188,10 @@ class Http2ClientTest {
             }
         };
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        int all = Transport.OPENING_WATCHES_MAX + 5;
+        int atATime = 3;
+        int all = atATime + 5;
         try (ScriptedHttp2Server server = server("127.0.0.1", 1_000)) {
-            try (ApiClient client = ApiClient.create(options(server.uri()), meters)) {
+            try (ApiClient client = ApiClient.create(options(server.uri()).withRequestsMax(atATime), meters)) {
                 for (int i = 0; i < all; i++) {
                     client.watch(MAPS, new Selection("", "", false), new WatchOptions("", false, 0), listener);
                 }
@@ -199,7 +200,7 @@ class Http2ClientTest {
 
                 server.next().begin();
                 server.next().stream().close();
-                for (int i = 0; i < Transport.OPENING_WATCHES_MAX; i++) {
+                for (int i = 0; i < atATime; i++) {
                     server.next();
                 }
                 assertThat(waiting.value()).as("after one has begun and one has failed").isEqualTo(3);
