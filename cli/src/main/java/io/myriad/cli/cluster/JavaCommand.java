@@ -108,6 +108,7 @@ public record JavaCommand(Path java, Path build) {
         String classPath = Files.readString(build.resolve("classpath")).strip() + File.pathSeparator
                 + System.getProperty("java.class.path");
         List<String> flags = new ArrayList<>(COLLECTOR);
+        flags.add(FIRST_COMPILER.getFirst()); // the second one would take half of its time, from the server's cores
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
         List<String> command = new ArrayList<>(start(flags));
         command.add("io.myriad.cli.bench.Bench");
