@@ -201,12 +201,13 @@ final class Kubelet {
             boolean first = !leaseKnown;
             Instant now = context.clock().instant();
             boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(now);
+            long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
+            boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
             renewed = now;
             lease = written.lease();
             leaseKnown = true;
-            long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
-            // The first interval is of any length, which spreads the renewals of many nodes.
-            long next = first
+            // At the start and after an outage all nodes renew at once. An interval of any length spreads them again.
+            long next = first || late
                     ? (long) (interval * context.random().nextDouble())
                     : context.jittered(interval, RENEWAL_JITTER);
             context.wheel().afterAtLeast(next, RENEWALS_TOGETHER_MILLIS, this::renew);

@@ -233,6 +233,16 @@ class NodeLoopTest {
             loop.submit(new NodeInput.Registered(i, 201, true, true, "uid", "", new byte[0]));
             loop.submit(new NodeInput.LeaseWritten(i, 201, FakeNodeApi.lease("1")));
         }
+        assertRenewalsAreSpread();
+
+        pass(20_000); // the server stands still, and then answers all at once
+        for (int i = 0; i < 400; i++) {
+            loop.submit(new NodeInput.LeaseWritten(i, 200, FakeNodeApi.lease("2")));
+        }
+        assertRenewalsAreSpread();
+    }
+
+    private void assertRenewalsAreSpread() {
         pass(10);
         api.take();
         int max = 0;
