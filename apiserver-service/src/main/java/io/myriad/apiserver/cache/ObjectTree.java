@@ -245,8 +245,13 @@ final class ObjectTree {
             }
             case Branch branch -> {
                 int at = childOf(branch, object.namespace(), object.name());
-                yield split(replaced(branch.children, at, at + 1, with(branch.children[at], object)),
-                        at == branch.children.length - 1);
+                Node child = branch.children[at];
+                Node[] parts = with(child, object);
+                Node[] children = replaced(branch.children, at, at + 1, parts);
+                // Adding up the sizes of all children would load each of them from memory.
+                yield parts.length == 1
+                        ? new Node[]{new Branch(children, branch.size - child.size() + parts[0].size())}
+                        : split(children, at == branch.children.length - 1);
             }
         };
     }
