@@ -44,6 +44,8 @@ final class Kubelet {
     private byte[] lease = {};
     private boolean leaseKnown;
     private Instant renewed = Instant.EPOCH;
+    /** When it was last tried to write the lease. */
+    private Instant tried = Instant.EPOCH;
     /** The resource version at which the API last said something else of the node than its kubelet does. */
     private long differedAt;
     /** The resource version of the last status written. */
@@ -183,6 +185,7 @@ final class Kubelet {
 
     private void writeLease() {
         Instant now = context.clock().instant();
+        tried = now;
         if (lease.length == 0) {
             context.api().createLease(index, NodeObjects.lease(context.profile(), name, uid, now));
         } else {
@@ -200,7 +203,8 @@ final class Kubelet {
         if (isSuccess(written.code())) {
             boolean first = !leaseKnown;
             Instant now = context.clock().instant();
-            boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(now);
+            // Not if only the answer took so long: a status of every node would keep a slow server slow.
+            boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(tried);
             long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
             boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
             renewed = now;

@@ -442,11 +442,21 @@ class NodeLoopTest {
         now += 20_000;
         tell(new NodeInput.LeaseWritten(0, 200, FakeNodeApi.lease("2")));
         assertThat(api.take()).as("it has not ended yet").isEmpty();
-        pass(10_500);
-        api.take();
         now += 60_000; // the process stands still
+        pass(10);
+        assertThat(api.take()).containsExactly("renew lease node-0");
         tell(new NodeInput.LeaseWritten(0, 200, FakeNodeApi.lease("3")));
         assertThat(api.take()).containsExactly("status node-0");
+    }
+
+    @Test
+    void aNodeWhoseRenewalHadToWaitAddsNoStatusToTheLoad() {
+        registered();
+        pass(10_100);
+        assertThat(api.take()).containsExactly("renew lease node-0");
+        pass(60_000);
+        tell(new NodeInput.LeaseWritten(0, 200, FakeNodeApi.lease("2")));
+        assertThat(api.take()).isEmpty();
     }
 
     @Test
