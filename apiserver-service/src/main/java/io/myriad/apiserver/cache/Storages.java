@@ -45,12 +45,6 @@ import io.myriad.apiserver.storage.StoredKind;
 public final class Storages implements AutoCloseable {
     /** The selectable field by whose values watches are woken: kubelets watch the pods of one node. */
     private static final String WATCH_FIELD = "spec.nodeName";
-    private static final String EVENTS = "events";
-    /**
-     * Few clients read events, but there may be more of them than of all other objects: a start needn't wait for them. They
-     * are cached all the same, because their memory is counted there.
-     */
-    private static final Duration EVENTS_DEFERRAL = Duration.ofMinutes(2);
     /** Before the first compaction, as caches begin with what it would remove, and after one that has failed. */
     private static final Duration COMPACTION_PAUSE = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(Storages.class);
@@ -166,7 +160,7 @@ public final class Storages implements AutoCloseable {
         CacheMetrics measured = new CacheMetrics(metrics, resource.group(), resource.resource());
         return new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
                 feed(resource.groupResource()), watchField,
-                resource.groupResource().equals(EVENTS) ? EVENTS_DEFERRAL : Duration.ZERO, limits, System::nanoTime);
+                Filling.of(resource.groupResource()), limits, System::nanoTime);
     }
 
     private Feed feed(String groupResource) {

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.cache;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -56,11 +55,13 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private final CacheLimits limits;
     private final CacheMetrics metrics;
     private final ListReader lists;
-    private final Duration deferral;
+    private final Filling filling;
     private final AtomicBoolean deferred = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile CompletableFuture<Void> filled = new CompletableFuture<>();
     private volatile @Nullable StatusException lastFailure;
+    /** Whether a write has waited for the cache in vain. */
+    private volatile boolean slowToFill;
     private volatile boolean closed;
 
     /**
@@ -68,12 +69,12 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
      *
      * @param groupResource as errors name it: {@code deployments.apps}
      * @param watchField the selectable field by whose values watches are woken, or null
-     * @param deferral how long reads and writes of single objects leave the cache empty; lists and watches fill it at once
+     * @param filling when and how far back it is filled
      */
-    WatchCache(String groupResource, ResourceStore store, Feed feed, @Nullable String watchField, Duration deferral,
+    WatchCache(String groupResource, ResourceStore store, Feed feed, @Nullable String watchField, Filling filling,
             CacheLimits limits, LongSupplier nanoTime) {
         this.groupResource = groupResource;
-        this.deferral = deferral;
+        this.filling = filling;
         this.store = store;
         this.feed = feed;
         this.limits = limits;
@@ -101,14 +102,17 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     }
 
     /** Whether only lists and watches fill the cache at once. */
-    boolean isDeferred() { return deferral.isPositive(); }
+    boolean isDeferred() {
+        return filling.deferral().isPositive();
+    }
 
     /** Begins to fill the cache because of a single object, at once or later. */
     private void startForOne() {
         if (!isDeferred()) {
             start();
         } else if (deferred.compareAndSet(false, true)) {
-            CompletableFuture.delayedExecutor(deferral.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+            CompletableFuture
+                    .delayedExecutor(filling.deferral().toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(this::start);
         }
     }
@@ -176,11 +180,12 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         }
         // After lost events the store may have another history, in which no watch can go on.
         CacheLoader.Loaded loaded = core.state().epoch() == 0
-                ? CacheLoader.loadWithPast(store, limits.historyMax(), feed.memory())
+                ? CacheLoader.loadWithPast(store, Math.min(filling.pastRevisions(), limits.historyMax()), feed.memory())
                 : CacheLoader.load(store, core.state().tree());
         return onWriter(() -> {
             boolean installed = core.install(loaded, feed.head());
             if (installed) {
+                slowToFill = false;
                 filled.complete(null);
             }
             return installed;
@@ -394,17 +399,19 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     /**
      * Fills the cache before the first write, so that watches from the write's version on find it in the history. A cache
-     * that is filled later reads the history from the store.
+     * that is filled later reads the history from the store. If it takes long, writes go on without it: a leader that cannot
+     * renew its Lease meanwhile would give up.
      */
     private void beforeWrite() {
         if (!core.state().ready()) {
             startForOne();
-            if (isDeferred()) {
+            if (isDeferred() || slowToFill) {
                 return;
             }
             try {
                 awaitFilled();
             } catch (StatusException notYet) {
+                slowToFill = true;
                 LOG.debug("{}: writing without the cache: {}", groupResource, notYet.getMessage());
             }
         }

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -67,6 +69,21 @@ class CacheLoaderTest {
             assertThat(names(check(fixture))).hasSize(PODS).contains("a-new", "z-new").doesNotContain("p0002", "p0599");
             assertThat(pages).as("pages").hasValue(2);
             assertThat(fixture.cache.get("a", "a-new", "")).isNotNull();
+        }
+    }
+
+    /** If each of them waited, they would take five minutes. */
+    @Test
+    @Timeout(60)
+    void onlyTheFirstWritesWaitForACacheThatIsSlowToFill() {
+        CacheLimits limits = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 300, 1 << 20);
+        try (CacheFixture fixture = new CacheFixture(1, limits, false)) {
+            for (int i = 0; i < 1_000; i++) {
+                fixture.create("a", "p" + i, "n1", Map.of());
+            }
+            fixture.storages.start();
+            fixture.cache.start().join();
+            assertThat(check(fixture).items()).hasSize(1_000);
         }
     }
 
