@@ -84,8 +84,7 @@ public final class ProposalBatcher implements AutoCloseable {
     /** Entries accepted by leaders of earlier terms are either applied here or lost. */
     private volatile long settledTerm;
     private volatile boolean parked;
-    /** Whether the batcher waits with a small entry. */
-    private volatile boolean gathering;
+    private volatile boolean gathering; // the batcher waits with a small entry
     private volatile boolean closed;
     private long nextBatchId;
 
