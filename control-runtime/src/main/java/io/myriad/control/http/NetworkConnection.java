@@ -201,11 +201,6 @@ final class NetworkConnection implements ServerConnection {
             }
 
             @Override
-            protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
-                // Has been dealt with.
-            }
-
-            @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
                 context.close(); // fails the handshake; Netty would log the cause with its stack
             }
