@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 
 import io.myriad.store.api.CompactionRequest;
-import io.myriad.store.api.Compare;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RangeRequest;
@@ -79,8 +78,10 @@ public final class Compactor {
         if (timed && waited.compareTo(interval) < 0) {
             return new Turn(compacted, interval.minus(waited));
         }
-        TxnRequest.Builder take = TxnRequest.newBuilder().addCompare(unchanged(REVISION_KEY, revision))
-                .addCompare(unchanged(TIME_KEY, time)).addSuccess(put(TIME_KEY, now));
+        TxnRequest.Builder take = TxnRequest.newBuilder()
+                .addCompare(ConditionalWrites.lastWrittenAt(REVISION_KEY, revision.getModRevision()))
+                .addCompare(ConditionalWrites.lastWrittenAt(TIME_KEY, time.getModRevision()))
+                .addSuccess(put(TIME_KEY, now));
         if (timed) {
             take.addSuccess(put(REVISION_KEY, time.getModRevision()));
         }
@@ -98,11 +99,6 @@ public final class Compactor {
     /** Without value and revision if there is no such key. */
     private static KeyValue found(RangeResponse response) {
         return response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
-    }
-
-    private static Compare unchanged(ByteString key, KeyValue seen) {
-        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
-                .setResult(Compare.CompareResult.EQUAL).setModRevision(seen.getModRevision()).build();
     }
 
     private static RequestOp put(ByteString key, long number) {

@@ -48,9 +48,9 @@ final class ConditionalWrites {
      * @throws StatusRuntimeException when the store refuses or does not answer
      */
     long write(String key, long expectedRevision, RequestOp operation) {
-        TxnRequest transaction = TxnRequest.newBuilder().addCompare(Compare.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key)).setTarget(Compare.CompareTarget.MOD)
-                .setResult(Compare.CompareResult.EQUAL).setModRevision(expectedRevision)).addSuccess(operation).build();
+        TxnRequest transaction = TxnRequest.newBuilder()
+                .addCompare(lastWrittenAt(ByteString.copyFromUtf8(key), expectedRevision)).addSuccess(operation)
+                .build();
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         boolean unsure = false;
         while (true) {
@@ -75,6 +75,12 @@ final class ConditionalWrites {
             }
             throw new StatusRuntimeException(EtcdErrors.OUTCOME_UNKNOWN);
         }
+    }
+
+    /** The condition that a revision wrote the key last; with 0, that there is no such key. */
+    static Compare lastWrittenAt(ByteString key, long revision) {
+        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL).setModRevision(revision).build();
     }
 
     /** Whether another member may answer. One that stops ends its calls in the one way or the other. */

@@ -98,6 +98,12 @@ class StoreLeaderTest {
         }
     }
 
+    private void writeUntilAsked() {
+        while (questions.get() == 0) {
+            store.replace("/a", 1, new byte[1], 0);
+        }
+    }
+
     @Test
     void writesFollowTheLeaderWhoIsAskedForOnceInATerm() {
         awaitWritesTo(Set.of(2L));
@@ -119,9 +125,7 @@ class StoreLeaderTest {
     @Test
     void aQuestionThatFailedIsAskedAgain() {
         answer = Status.UNAVAILABLE;
-        while (questions.get() == 0) {
-            store.replace("/a", 1, new byte[1], 0);
-        }
+        writeUntilAsked();
         answer = Status.OK;
         awaitWritesTo(Set.of(2L));
     }
@@ -129,9 +133,7 @@ class StoreLeaderTest {
     @Test
     void membersThatRefuseToNameTheLeaderTakeTurns() {
         answer = Status.PERMISSION_DENIED;
-        while (questions.get() == 0) {
-            store.replace("/a", 1, new byte[1], 0);
-        }
+        writeUntilAsked();
         awaitWritesTo(ALL);
         assertThat(questions).hasValue(1);
     }
