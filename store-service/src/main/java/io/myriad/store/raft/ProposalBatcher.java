@@ -7,19 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,9 +66,7 @@ public final class ProposalBatcher implements AutoCloseable {
     private final Executor later;
     private final long windowNanos;
     private final long timeoutNanos;
-    private final ConcurrentLinkedQueue<Proposal> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger waitingCount = new AtomicInteger();
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final ProposalQueue waiting = new ProposalQueue(MAX_WAITING_OPERATIONS);
     private final LongAdder failedOperations = new LongAdder();
     private final Semaphore slots = new Semaphore(MAX_ENTRIES_IN_FLIGHT);
     private final Map<Long, Batch> pending = new ConcurrentHashMap<>();
@@ -108,13 +102,10 @@ public final class ProposalBatcher implements AutoCloseable {
 
         /** Drops operations whose clients have given up; only while the entry is not in the log. */
         void dropAbandoned() {
-            Map<Boolean, List<Proposal>> byAbandoned = proposals.stream()
-                    .collect(Collectors.partitioningBy(proposal -> proposal.abandoned().getAsBoolean()));
-            List<Proposal> gone = byAbandoned.getOrDefault(true, List.of());
-            if (!gone.isEmpty()) {
-                proposals = byAbandoned.getOrDefault(false, List.of());
-                entry = EntryFormat.pack(memberId, id, proposals);
-                gone.forEach(ProposalBatcher.this::abandon);
+            List<Proposal> wanted = withoutAbandoned(proposals);
+            if (wanted.size() < proposals.size()) {
+                proposals = wanted;
+                entry = EntryFormat.pack(memberId, id, wanted);
             }
         }
 
@@ -187,7 +178,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     /** Operations that are queued or in flight. */
     public int pendingOperations() {
-        int count = waitingCount.get();
+        int count = waiting.size();
         for (Batch batch : pending.values()) {
             count += batch.proposals.size();
         }
@@ -205,14 +196,11 @@ public final class ProposalBatcher implements AutoCloseable {
             complete(proposal, StoreError.STOPPED);
             return;
         }
-        if (waitingCount.incrementAndGet() > (proposal.urgent() ? 2 : 1) * MAX_WAITING_OPERATIONS) {
-            waitingCount.decrementAndGet();
+        if (!waiting.offer(proposal)) {
             failedOperations.increment();
             complete(proposal, StoreError.TOO_MANY_REQUESTS);
             return;
         }
-        waitingBytes.addAndGet(proposal.payload().length);
-        waiting.add(proposal);
         if (parked) {
             LockSupport.unpark(batcher);
         }
@@ -224,7 +212,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     private void batch() {
         while (!closed) {
-            if (waiting.peek() == null) {
+            if (waiting.isEmpty()) {
                 parkUntilWork();
                 continue;
             }
@@ -243,7 +231,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     /** Sends one entry if there are proposals and a free slot. Does not block. For tests that do not call {@link #start}. */
     public boolean doWork() {
-        if (closed || waiting.peek() == null || !slots.tryAcquire()) {
+        if (closed || waiting.isEmpty() || !slots.tryAcquire()) {
             return false;
         }
         sendWaiting();
@@ -252,9 +240,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     /** Sends the queued proposals as one entry. The caller holds a slot. */
     private void sendWaiting() {
-        List<Proposal> proposals = new ArrayList<>(
-                Math.min(MAX_OPERATIONS_PER_ENTRY, Math.max(1, waitingCount.get())));
-        takeWaiting(proposals);
+        List<Proposal> proposals = withoutAbandoned(waiting.take(MAX_OPERATIONS_PER_ENTRY, MAX_ENTRY_BYTES));
         if (proposals.isEmpty()) {
             slots.release();
             return;
@@ -267,7 +253,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     private void parkUntilWork() {
         parked = true;
-        if (waiting.peek() == null && !closed) {
+        if (waiting.isEmpty() && !closed) {
             LockSupport.park(this);
         }
         parked = false;
@@ -289,26 +275,22 @@ public final class ProposalBatcher implements AutoCloseable {
     }
 
     private boolean isEntryDue() {
-        return slots.availablePermits() >= MAX_ENTRIES_IN_FLIGHT || waitingCount.get() >= LARGE_ENTRY_OPERATIONS
-                || waitingBytes.get() >= LARGE_ENTRY_BYTES;
+        return slots.availablePermits() >= MAX_ENTRIES_IN_FLIGHT || waiting.size() >= LARGE_ENTRY_OPERATIONS
+                || waiting.payloadBytes() >= LARGE_ENTRY_BYTES;
     }
 
-    private void takeWaiting(List<Proposal> target) {
-        int bytes = 0;
-        while (target.size() < MAX_OPERATIONS_PER_ENTRY) {
-            Proposal next = waiting.peek();
-            if (next == null || bytes > 0 && bytes + next.payload().length > MAX_ENTRY_BYTES) {
-                return;
+    /** Drops operations whose clients have given up. */
+    private List<Proposal> withoutAbandoned(List<Proposal> proposals) {
+        List<Proposal> wanted = new ArrayList<>(proposals.size());
+        for (Proposal proposal : proposals) {
+            if (proposal.abandoned().getAsBoolean()) {
+                failedOperations.increment();
+                complete(proposal, StoreError.TIMEOUT);
+            } else {
+                wanted.add(proposal);
             }
-            waiting.poll();
-            dequeued(next);
-            if (next.abandoned().getAsBoolean()) {
-                abandon(next);
-                continue;
-            }
-            target.add(next);
-            bytes += next.payload().length + EntryFormat.OPERATION_OVERHEAD_BYTES;
         }
+        return wanted;
     }
 
     private void send(Batch batch) {
@@ -341,11 +323,6 @@ public final class ProposalBatcher implements AutoCloseable {
                 batch.releaseSlot();
             }
         });
-    }
-
-    private void abandon(Proposal proposal) {
-        failedOperations.increment();
-        complete(proposal, StoreError.TIMEOUT);
     }
 
     /** Fails proposals that have timed out. To be called every few 100 ms. */
@@ -398,15 +375,7 @@ public final class ProposalBatcher implements AutoCloseable {
     }
 
     private void failWaiting(StoreError error) {
-        for (Proposal proposal; (proposal = waiting.poll()) != null;) {
-            dequeued(proposal);
-            complete(proposal, error);
-        }
-    }
-
-    private void dequeued(Proposal proposal) {
-        waitingCount.decrementAndGet();
-        waitingBytes.addAndGet(-proposal.payload().length);
+        waiting.takeAll().forEach(proposal -> complete(proposal, error));
     }
 
     private static void complete(Proposal proposal, Reply reply) {
