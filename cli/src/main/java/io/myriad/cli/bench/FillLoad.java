@@ -38,11 +38,12 @@ final class FillLoad implements LoadGenerator {
     static List<Figure> fill(Workspace workspace, Target target, Settings settings, Progress.Step step)
             throws InterruptedException {
         StoredObjects objects = workspace.objects();
+        int apps = settings.count(LoadOption.APPS);
         int nodes = settings.count(LoadOption.NODES);
         int padding = settings.count(LoadOption.PADDING);
         List<Kind> kinds = List.of(new Kind(Resources.NODES, LoadOption.NODES, objects::node),
                 new Kind(Resources.LEASES, LoadOption.LEASES, objects::lease),
-                new Kind(Resources.PODS, LoadOption.PODS, number -> objects.pod(number, nodes, padding)),
+                new Kind(Resources.PODS, LoadOption.PODS, number -> objects.pod(number, apps, nodes, padding)),
                 new Kind(Resources.EVENTS, LoadOption.EVENTS, objects::event),
                 new Kind(Resources.CONFIG_MAPS, LoadOption.CONFIGMAPS, number -> objects.configMap(number, padding)));
         long start = System.nanoTime();

@@ -8,9 +8,11 @@ import java.util.Map;
 /** The kinds of load, each with its options and their defaults. */
 public enum Load {
     /** Writes objects. */
-    FILL("Store objects, and measure the writes.", Map.of(LoadOption.PODS, "10000", LoadOption.NODES, "1000",
-            LoadOption.LEASES, "1000", LoadOption.EVENTS, "1000", LoadOption.CONFIGMAPS, "0", LoadOption.PADDING, "0",
-            LoadOption.CONNECTIONS, "4")),
+    FILL("Store objects, and measure the writes.",
+            Map.of(LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000",
+                    LoadOption.LEASES, "1000", LoadOption.EVENTS, "1000", LoadOption.CONFIGMAPS, "0",
+                    LoadOption.PADDING, "0",
+                    LoadOption.CONNECTIONS, "4")),
     /** Lists all pods. */
     LIST("List all pods as protobuf, JSON and a table.", Map.of(LoadOption.LISTS, "20")),
     /** Lists the pods of a node. */
@@ -33,7 +35,8 @@ public enum Load {
             "20", LoadOption.DURATION, "30s", LoadOption.CONNECTIONS, "4")),
     /** Compares two servers. */
     COMPARE("Put the same load on Myriad and on the real kube-apiserver and etcd, and print ratios.", Map.of(
-            LoadOption.PODS, "10000", LoadOption.NODES, "1000", LoadOption.LISTS, "5", LoadOption.ROUNDS, "2",
+            LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000", LoadOption.LISTS, "5",
+            LoadOption.ROUNDS, "2",
             LoadOption.DURATION, "4s", LoadOption.RATE, Load.OF_EACH, LoadOption.WATCHES, Load.OF_EACH)),
     /** Starts and deletes pods for long. */
     SOAK("Start and delete pods for hours, and measure what grows meanwhile.", Map.of(LoadOption.RATE, "5",

@@ -11,6 +11,8 @@ import io.myriad.cli.settings.Durations;
 public enum LoadOption {
     /** Pods. */
     PODS(0, 1_000_000, "pods to store"),
+    /** Applications that the pods belong to. */
+    APPS(1, 1_000_000, "values of the label 'app', over which the pods are spread"),
     /** Nodes. */
     NODES(0, 100_000, "nodes to store, over which the pods are spread"),
     /** Leases. */

@@ -10,8 +10,6 @@ import io.myriad.api.value.Timestamps;
 
 /** The objects that a run stores. */
 final class StoredObjects {
-    /** Values of the label {@code app} among the pods. */
-    private static final int APPS = 100;
     /** As real ones are. With what the server adds, the pod has 2.6 kB. */
     private static final String POD_SPEC = """
             {"volumes":[{"name":"config","configMap":{"name":"web"}}],
@@ -57,10 +55,10 @@ final class StoredObjects {
         return node;
     }
 
-    /** A pod that is on a node from the beginning; {@code nodes} is how many there are. */
-    ObjectNode pod(int number, int nodes, int padding) {
+    /** A pod that is on a node from the beginning; {@code apps} and {@code nodes} are how many there are. */
+    ObjectNode pod(int number, int apps, int nodes, int padding) {
         ObjectNode pod = padded(object("v1", "Pod", "web-" + number), padding);
-        pod.withObject("metadata").withObject("labels").put("app", "web-" + number % APPS);
+        pod.withObject("metadata").withObject("labels").put("app", "web-" + number % apps);
         ObjectNode spec = podSpec.deepCopy();
         if (nodes > 0) {
             spec.put("nodeName", nodeName(number % nodes));
