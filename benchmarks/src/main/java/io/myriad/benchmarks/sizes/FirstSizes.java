@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
@@ -102,7 +103,7 @@ final class FirstSizes {
         progress("leaving the cluster alone");
         Processes processes = cluster.processes();
         long deadline = System.nanoTime() + PEAK_LIMIT.toNanos();
-        while (cores(processes, CALM) >= 1) {
+        while (cores(processes, CALM).values().stream().mapToDouble(Double::doubleValue).sum() >= 1) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("cannot measure the cluster at rest: it still uses a core or more "
                         + PEAK_LIMIT.toMinutes() + " minutes after the load; use fewer --nodes, or omit --rest");
@@ -114,10 +115,14 @@ final class FirstSizes {
         report.rested(resident, live, cores(processes, AT_REST));
     }
 
-    private static double cores(Processes processes, Duration during) throws IOException, InterruptedException {
-        double before = processes.cpuSecondsInAll();
+    /** The cores that each process uses. */
+    private static Map<String, Double> cores(Processes processes, Duration during)
+            throws IOException, InterruptedException {
+        Map<String, Double> before = processes.cpuSeconds();
         Thread.sleep(during);
-        return (processes.cpuSecondsInAll() - before) / during.toSeconds();
+        Map<String, Double> cores = processes.cpuSeconds();
+        cores.replaceAll((name, seconds) -> (seconds - before.getOrDefault(name, 0.0)) / during.toSeconds());
+        return cores;
     }
 
     private void end() {

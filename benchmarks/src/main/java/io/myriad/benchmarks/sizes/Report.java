@@ -39,11 +39,15 @@ final class Report {
         }
     }
 
-    void rested(long residentMebibytes, long liveMebibytes, double cores) {
+    void rested(long residentMebibytes, long liveMebibytes, Map<String, Double> coresByProcess) {
+        double cores = coresByProcess.values().stream().mapToDouble(Double::doubleValue).sum();
         line("a minute after the peak: %d MiB resident, %.2f times the %d MiB of live objects; %.2f cores in the next minute",
                 residentMebibytes, (double) residentMebibytes / liveMebibytes, liveMebibytes, cores);
-        tree.putObject("rest").put("residentMebibytes", residentMebibytes).put("liveMebibytes", liveMebibytes)
+        coresByProcess.forEach((name, used) -> line("  %6.3f cores  %s", used, name));
+        ObjectNode rest = tree.putObject("rest").put("residentMebibytes", residentMebibytes)
+                .put("liveMebibytes", liveMebibytes)
                 .put("cores", cores);
+        coresByProcess.forEach(rest.putObject("coresByProcess")::put);
     }
 
     void restarted(double seconds, double cpuSeconds) {
