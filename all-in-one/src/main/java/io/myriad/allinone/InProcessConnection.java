@@ -22,6 +22,7 @@ import io.myriad.control.http.ServerConnection;
 final class InProcessConnection implements ServerConnection {
     private final URI server;
     private final Credentials credentials;
+    private final String service = ServiceName.current();
 
     InProcessConnection(URI server, Credentials credentials) {
         this.server = server;
@@ -35,7 +36,7 @@ final class InProcessConnection implements ServerConnection {
             headers.add(request.fields().get(i), request.fields().get(i + 1));
         }
         InProcessTransport.Call call = InProcessTransport.send(server.getPort(), request.method(), request.target(),
-                headers, request.body(), credentials.certificates(), new Answer(receiver));
+                headers, request.body(), credentials.certificates(), new Answer(receiver, service));
         if (call == null) {
             receiver.failed(new ConnectException("Connection refused: " + server.getAuthority()));
             return () -> {};
@@ -53,25 +54,31 @@ final class InProcessConnection implements ServerConnection {
         // The server breaks off what is under way when it stops, and callers cancel what they no longer want.
     }
 
-    private record Answer(HttpReceiver receiver) implements InProcessTransport.Receiver {
+    /** Arrives on a thread that any service's request may have started, and that now works for the receiver's. */
+    private record Answer(HttpReceiver receiver, String service) implements InProcessTransport.Receiver {
+        private HttpReceiver enter() {
+            ServiceName.set(service);
+            return receiver;
+        }
+
         @Override
         public void head(int status, HttpHeaders headers) {
-            receiver.head(status, headers::get);
+            enter().head(status, headers::get);
         }
 
         @Override
         public void piece(byte[] data) {
-            receiver.piece(data);
+            enter().piece(data);
         }
 
         @Override
         public void end() {
-            receiver.end();
+            enter().end();
         }
 
         @Override
         public void broke(String why) {
-            receiver.failed(new IOException(why));
+            enter().failed(new IOException(why));
         }
     }
 }

@@ -19,6 +19,12 @@ final class ServiceName {
         OF_THREAD.set(name);
     }
 
+    /** The service that this thread belongs to. */
+    static String current() {
+        String name = OF_THREAD.get();
+        return name == null ? NONE : name;
+    }
+
     /** The service that a logger's line belongs to, written by the current thread. */
     static String of(String logger) {
         if (logger.startsWith(ROOT_PACKAGE)) {
@@ -28,7 +34,6 @@ final class ServiceName {
                 return name;
             }
         }
-        String name = OF_THREAD.get();
-        return name == null ? NONE : name;
+        return current();
     }
 }

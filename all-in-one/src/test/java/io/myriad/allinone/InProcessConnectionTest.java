@@ -96,6 +96,23 @@ class InProcessConnectionTest {
     }
 
     @Test
+    void whatAnAnswerLogsBelongsToTheServiceThatAsked() throws Exception {
+        Recorder recorder = new Recorder();
+        CompletableFuture<String> service = recorder.answer.thenApply(answer -> ServiceName.current());
+        Thread.startVirtualThread(() -> {
+            ServiceName.set("scheduler");
+            new InProcessConnection(server, Credentials.NONE).send(request("GET", "/stream", ""), recorder);
+        });
+        ResponseStream stream = streamed.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Thread.startVirtualThread(() -> {
+            ServiceName.set("hollow-nodes");
+            stream.end();
+        });
+
+        assertThat(service.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("scheduler");
+    }
+
+    @Test
     void givingUpEndsTheStream() throws Exception {
         Runnable givenUp = new InProcessConnection(server, Credentials.NONE).send(request("GET", "/stream", ""),
                 new Recorder())::cancel;
