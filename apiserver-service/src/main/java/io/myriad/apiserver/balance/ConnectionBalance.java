@@ -17,11 +17,14 @@ import io.myriad.apiserver.storage.ServerKeys;
 /**
  * Keeps the connections of all API servers of a cluster level. Each server writes its number of connections into the
  * store, in a key that expires with it, reads those of the others, and gives away what {@link FairShare} says.
+ *
+ * <p>The clients of a server that has died arrive at the others long before its key expires. So that they are not sent back
+ * to it, a server counts only connections that it had a turn ago, and servers that have written since.
  */
 public final class ConnectionBalance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionBalance.class);
     private static final long TURN_SECONDS = 10;
-    /** A server that has missed two turns is not counted. */
+    /** A server that has missed two turns is gone. */
     private static final long EXPIRY_SECONDS = 30;
 
     /** The connections of this server. */
@@ -38,6 +41,9 @@ public final class ConnectionBalance implements AutoCloseable {
     private final FairShare share = new FairShare();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("connection-balance").factory());
+    /** Of the last turn. */
+    private int lastCount;
+    private long lastRevision;
 
     /**
      * @param root what every key starts with, slash included
@@ -51,7 +57,7 @@ public final class ConnectionBalance implements AutoCloseable {
     /** Whether no other API server is known now; also when the store does not say. */
     public boolean isAlone() {
         try {
-            return others().isEmpty();
+            return others(0).isEmpty();
         } catch (StatusException unknown) {
             return true;
         }
@@ -72,9 +78,11 @@ public final class ConnectionBalance implements AutoCloseable {
 
     void turn(Connections connections) {
         int count = connections.count();
-        servers.renew(Integer.toString(count).getBytes(StandardCharsets.US_ASCII));
-        List<Integer> others = others();
-        int surplus = share.surplus(count, others);
+        long revision = servers.renew(Integer.toString(count).getBytes(StandardCharsets.US_ASCII));
+        List<Integer> others = others(lastRevision);
+        int surplus = share.surplus(Math.min(count, lastCount), others);
+        lastCount = count;
+        lastRevision = revision;
         if (surplus > 0) {
             LOG.info("Asking {} of {} clients to connect again: the other API servers have {} connections", surplus,
                     count, others);
@@ -82,9 +90,9 @@ public final class ConnectionBalance implements AutoCloseable {
         }
     }
 
-    /** The connections of each other server. */
-    private List<Integer> others() {
-        Map<String, byte[]> others = servers.all();
+    /** The connections of each other server that has written after a revision. */
+    private List<Integer> others(long revision) {
+        Map<String, byte[]> others = servers.renewedAfter(revision);
         others.remove(own);
         return others.values().stream().map(count -> Integer.valueOf(new String(count, StandardCharsets.US_ASCII)))
                 .toList();

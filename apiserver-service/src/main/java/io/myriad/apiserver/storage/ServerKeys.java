@@ -23,22 +23,27 @@ public final class ServerKeys {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /** Writes the value of this server, which is valid for another time to live. */
-    public void renew(byte[] value) {
+    /** Writes the value of this server, which is valid for another time to live; returns the revision. */
+    public long renew(byte[] value) {
         KeyValueStore.KeyValue known = store.get(own);
-        if (known == null) {
-            store.create(own, value, ttlSeconds);
-        } else {
-            store.replace(own, known.revision(), value, ttlSeconds);
-        }
+        return known == null
+                ? store.create(own, value, ttlSeconds)
+                : store.replace(own, known.revision(), value, ttlSeconds);
     }
 
     /** The values of all servers by name, in the order of names. */
     public Map<String, byte[]> all() {
+        return renewedAfter(0);
+    }
+
+    /** As {@link #all}, without the servers that have written nothing after a revision. */
+    public Map<String, byte[]> renewedAfter(long revision) {
         Map<String, byte[]> servers = new LinkedHashMap<>();
         try {
             for (KeyValueStore.KeyValue server : store.range(prefix, StoredKind.end(prefix), 0, MAX_SERVERS).items()) {
-                servers.put(server.key().substring(prefix.length()), server.value());
+                if (server.revision() > revision) {
+                    servers.put(server.key().substring(prefix.length()), server.value());
+                }
             }
         } catch (KeyValueStore.CompactedException impossible) {
             throw new IllegalStateException(impossible); // The current revision is never compacted.

@@ -51,4 +51,21 @@ class ConnectionBalanceTest {
         full.turn(many);
         assertThat(many.given).as("after a crash").isEqualTo(25);
     }
+
+    @Test
+    void theClientsOfAServerThatHasDiedAreNotSentBackToIt() {
+        Clients clients = new Clients(50);
+        ConnectionBalance survivor = new ConnectionBalance(store, "/registry/", "a");
+        survivor.turn(clients);
+        new ConnectionBalance(store, "/registry/", "b").turn(new Clients(50));
+
+        clients.count = 100;
+        survivor.turn(clients);
+        survivor.turn(clients);
+        assertThat(clients.given).isZero();
+
+        new ConnectionBalance(store, "/registry/", "c").turn(new Clients(0));
+        survivor.turn(clients);
+        assertThat(clients.given).as("to its successor").isEqualTo(25);
+    }
 }
