@@ -345,8 +345,8 @@ final class ApiserverRuntime implements Service {
                 UUID.randomUUID().toString());
         announcements.add(balance);
         // Clients have other servers until this one serves them as well. A single one had better accept them soon.
-        if (storeProbe.answers() && !balance.isAlone()) {
-            storages.warm(WARMING_PATIENCE);
+        if (!balance.isAlone()) {
+            storages.warm(WARMING_PATIENCE, () -> !balance.isAlone());
         }
         server.start();
         Bootstrap objects = new Bootstrap(lookup, writer,

@@ -24,7 +24,17 @@ final class CacheLoader {
      */
     record Loaded(List<CachedObject> objects, long revision, List<Change> changes, long complete) {}
 
-    private CacheLoader() {}
+    private final ResourceStore store;
+    private volatile int progress;
+
+    CacheLoader(ResourceStore store) {
+        this.store = store;
+    }
+
+    /** The most objects that one attempt has read: attempts that fail in the same place again add nothing. */
+    int progress() {
+        return progress;
+    }
 
     /**
      * Reads the objects as they were some revisions ago, and the changes since then, so that watches go on here that
@@ -32,15 +42,14 @@ final class CacheLoader {
      *
      * @param revisions how far to go back, unless the store has been compacted since
      */
-    static Loaded loadWithPast(ResourceStore store, int revisions, CacheMemory memory)
-            throws CompactedException, InterruptedException {
+    Loaded loadWithPast(int revisions, CacheMemory memory) throws CompactedException, InterruptedException {
         KeyValueStore.Revisions now = store.revisions();
         long past = Math.max(1, Math.max(now.compactedRevision(), now.revision() - revisions));
         if (past >= now.revision()) {
-            return load(store, ObjectTree.EMPTY);
+            return load(ObjectTree.EMPTY);
         }
         try {
-            List<CachedObject> objects = read(store, ObjectTree.EMPTY, past).objects();
+            List<CachedObject> objects = read(ObjectTree.EMPTY, past).objects();
             PastChanges.Read since = store.changes(past, now.revision(), memory);
             // Custom resources without objects are most likely new. As in kube-apiserver, their watches cannot begin earlier.
             boolean defined = store.kind().encoding() == StoredKind.Encoding.PROTOBUF || !objects.isEmpty();
@@ -50,7 +59,7 @@ final class CacheLoader {
         } catch (CompactedException tooFar) {
             // Somebody else compacts the store too.
         }
-        return load(store, ObjectTree.EMPTY);
+        return load(ObjectTree.EMPTY);
     }
 
     /**
@@ -59,12 +68,12 @@ final class CacheLoader {
      * @param known the objects that are known: the same versions are taken from there, so that they are not kept twice
      * @throws CompactedException when reading took longer than the store keeps its history
      */
-    static Loaded load(ResourceStore store, ObjectTree known) throws CompactedException {
-        return read(store, known, 0);
+    Loaded load(ObjectTree known) throws CompactedException {
+        return read(known, 0);
     }
 
     /** @param at the revision to read, or 0 for the current one */
-    private static Loaded read(ResourceStore store, ObjectTree known, long at) throws CompactedException {
+    private Loaded read(ObjectTree known, long at) throws CompactedException {
         String start = store.kind().prefix();
         String end = StoredKind.end(start);
         List<CachedObject> objects = new ArrayList<>();
@@ -82,6 +91,7 @@ final class CacheLoader {
                 CachedObject old = known.get(object.namespace(), object.name());
                 objects.add(old != null && old.resourceVersion() == object.resourceVersion() ? old : object);
             }
+            progress = Math.max(progress, objects.size());
             if (page.next().isEmpty()) {
                 return new Loaded(objects, revision, List.of(), revision);
             }

@@ -1,7 +1,6 @@
 package io.myriad.apiserver.cache;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -168,40 +168,56 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * Fills the caches of all built-in resources but events, and waits for those of the main store.
+     * Fills the caches of all built-in resources but events, and waits for those of the main store. What is missing when it
+     * returns is filled in the background.
      *
-     * @param patience how long; what is missing then is filled in the background
+     * @param patience how long to wait at a time
+     * @param affordable whether to wait once more; it is asked only if the caches have made progress meanwhile
      */
-    public void warm(Duration patience) {
-        warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), patience);
+    public void warm(Duration patience, BooleanSupplier affordable) {
+        warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), patience, affordable);
     }
 
-    /** The same for one resource. */
+    /** The same for one resource, waiting once. */
     public void warm(Resource resource, Duration patience) {
-        warm(List.of(cache(resource)), patience);
+        warm(List.of(cache(resource)), patience, () -> false);
     }
 
-    private void warm(List<WatchCache> caches, Duration patience) {
-        List<CompletableFuture<Void>> filled = new ArrayList<>();
-        for (WatchCache cache : caches) {
-            CompletableFuture<Void> one = cache.start();
-            if (cache.feed() == mainFeed) {
-                filled.add(one);
-            }
-        }
+    private void warm(List<WatchCache> caches, Duration patience, BooleanSupplier affordable) {
+        caches.forEach(WatchCache::start);
+        List<WatchCache> awaited = caches.stream().filter(cache -> cache.feed() == mainFeed).toList();
+        CompletableFuture<Void> filled = CompletableFuture
+                .allOf(awaited.stream().map(WatchCache::start).toArray(CompletableFuture[]::new));
         long start = System.nanoTime();
+        long before = 0;
+        while (!completes(filled, patience)) {
+            long read = awaited.stream().mapToLong(WatchCache::progress).sum();
+            if (read == before || !affordable.getAsBoolean()) {
+                LOG.warn("Not all watch caches are initialized after {} ms, serving without them", millisSince(start));
+                return;
+            }
+            LOG.info("Still initializing watch caches, {} objects read", read);
+            before = read;
+        }
+        LOG.info("Initialized {} watch caches in {} ms", awaited.size(), millisSince(start));
+    }
+
+    private static boolean completes(CompletableFuture<Void> filled, Duration patience) {
         try {
-            CompletableFuture.allOf(filled.toArray(CompletableFuture[]::new)).get(patience.toMillis(),
-                    TimeUnit.MILLISECONDS);
-            LOG.info("Initialized {} watch caches in {} ms", filled.size(),
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+            filled.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
         } catch (TimeoutException late) {
-            LOG.warn("Not all watch caches are initialized after {} ms, serving without them", patience.toMillis());
+            return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while initializing watch caches", interrupted);
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }
+    }
+
+    private static long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
     /**

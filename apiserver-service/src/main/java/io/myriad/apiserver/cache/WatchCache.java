@@ -55,6 +55,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private final CacheLimits limits;
     private final CacheMetrics metrics;
     private final ListReader lists;
+    private final CacheLoader loader;
     private final Filling filling;
     private final AtomicBoolean deferred = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -81,6 +82,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         this.metrics = store.metrics();
         this.core = new CacheCore(store, watchField, limits, feed, nanoTime);
         this.lists = new ListReader(store, core);
+        this.loader = new CacheLoader(store);
         metrics.gauge("apiserver_watch_cache_capacity", this, cache -> cache.core.history().capacity());
         metrics.gauge("apiserver_watch_cache_resource_version", this, cache -> cache.core.state().revision());
         metrics.gauge("apiserver_watch_cache_topics", this, cache -> cache.core.topics().size());
@@ -99,6 +101,11 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
             Thread.ofVirtual().name("fill-" + groupResource).start(this::fill);
         }
         return filled;
+    }
+
+    /** A number that grows while the cache is getting closer to being filled. */
+    int progress() {
+        return loader.progress();
     }
 
     /** Whether only lists and watches fill the cache at once. */
@@ -180,8 +187,8 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         }
         // After lost events the store may have another history, in which no watch can go on.
         CacheLoader.Loaded loaded = core.state().epoch() == 0
-                ? CacheLoader.loadWithPast(store, Math.min(filling.pastRevisions(), limits.historyMax()), feed.memory())
-                : CacheLoader.load(store, core.state().tree());
+                ? loader.loadWithPast(Math.min(filling.pastRevisions(), limits.historyMax()), feed.memory())
+                : loader.load(core.state().tree());
         return onWriter(() -> {
             boolean installed = core.install(loaded, feed.head());
             if (installed) {
