@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import picocli.CommandLine.ParseResult;
 
@@ -30,6 +31,9 @@ final class BenchCommand implements Action {
         }
         Map<String, String> settings = settings(load, arguments);
         settings.put(Settings.KUBECONFIG, kubeconfig.toString());
+        if (load == Load.KUBECTL) {
+            settings.put(Settings.KUBECTL, program(arguments, Commands.KUBECTL, session).toString());
+        }
         try (Undo undo = new Undo()) {
             start(load, settings, session, undo);
         }
@@ -49,6 +53,16 @@ final class BenchCommand implements Action {
         settings.put(Settings.KEEP, Boolean.toString(Commands.isSet(arguments, Commands.KEEP)));
         settings.put(Settings.JSON, Boolean.toString(Commands.output(arguments) == Commands.OutputFormat.json));
         return settings;
+    }
+
+    /** The real program that a flag is named after. */
+    static Path program(ParseResult arguments, String flag, Session session) {
+        String name = flag.substring("--".length());
+        Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
+                System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
+        return Commands.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
+                .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
+                        + " was found. Name it with " + flag + " FILE, or build it: system-tests/peers/build.sh"));
     }
 
     /** Runs the load to its end. */

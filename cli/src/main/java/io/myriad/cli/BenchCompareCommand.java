@@ -32,9 +32,13 @@ final class BenchCompareCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         Map<String, String> settings = BenchCommand.settings(Load.COMPARE, arguments);
-        settings.put(Settings.LOADS, loads(arguments));
-        Path etcd = program(arguments, Commands.ETCD, "etcd", session);
-        Path apiserver = program(arguments, Commands.KUBE_APISERVER, "kube-apiserver", session);
+        List<Load> loads = loads(arguments);
+        settings.put(Settings.LOADS, loads.stream().map(Load::name).collect(Collectors.joining(",")));
+        if (loads.contains(Load.KUBECTL)) {
+            settings.put(Settings.KUBECTL, BenchCommand.program(arguments, Commands.KUBECTL, session).toString());
+        }
+        Path etcd = BenchCommand.program(arguments, Commands.ETCD, session);
+        Path apiserver = BenchCommand.program(arguments, Commands.KUBE_APISERVER, session);
         Optional<Path> cluster = Commands.file(arguments, Commands.KUBECONFIG);
         Progress progress = session.progress();
         // A cluster of its own ends with its data. To remove them one by one would take minutes.
@@ -56,24 +60,17 @@ final class BenchCompareCommand implements Action {
         }
     }
 
-    private static String loads(ParseResult arguments) {
+    /** Those that are named, or all that need no further program. */
+    private static List<Load> loads(ParseResult arguments) {
         List<String> names = arguments.matchedPositionalValue(0, List.of());
         List<Load> loads = names.isEmpty()
-                ? Load.OF_API_SERVERS
+                ? Load.OF_API_SERVERS.stream().filter(load -> load != Load.KUBECTL).toList()
                 : Load.OF_API_SERVERS.stream().filter(load -> names.contains(load.key())).toList();
         if (!names.isEmpty() && loads.size() < Set.copyOf(names).size()) {
             throw new UserError("loads that can be compared: "
                     + Load.OF_API_SERVERS.stream().map(Load::key).collect(Collectors.joining(", ")));
         }
-        return loads.stream().map(Load::name).collect(Collectors.joining(","));
-    }
-
-    private static Path program(ParseResult arguments, String flag, String name, Session session) {
-        Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
-                System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
-        return Commands.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
-                .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
-                        + " was found. Name it with " + flag + " FILE, or build it: system-tests/peers/build.sh"));
+        return loads;
     }
 
     /** Creates a cluster that has only a store, an API server and the nodes that make it a large one; returns its kubeconfig. */

@@ -41,6 +41,7 @@ final class Commands {
     static final String YES = "--yes";
     static final String KEEP = "--keep";
     static final String ETCD = "--etcd";
+    static final String KUBECTL = "--kubectl";
     static final String KUBE_APISERVER = "--kube-apiserver";
 
     /** What people type most, by command. */
@@ -247,10 +248,12 @@ final class Commands {
                     .build()));
             switch (load) {
                 case FILL -> spec.addOption(flag(KEEP, "leave the objects in the cluster, for other loads"));
+                case KUBECTL -> spec.addOption(program(KUBECTL));
                 case COMPARE -> spec.addOption(program(ETCD)).addOption(program(KUBE_APISERVER))
+                        .addOption(program(KUBECTL))
                         .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
                                 .auxiliaryTypes(String.class).index("0..*").arity("0..*")
-                                .description("only these loads, such as 'list'").build());
+                                .description("only these loads, such as 'list' (all but 'kubectl')").build());
                 default -> {
                     // It has the options of all.
                 }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.testing.Peers;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Every load of {@code myriad bench}, as small as possible. */
@@ -48,6 +50,20 @@ class BenchTest {
     void listsPodsInEveryFormat() throws IOException, InterruptedException {
         assertThat(bench("list", "--lists", "1")).contains("\"name\": \"protobuf, p99\"", "\"name\": \"JSON, p99\"",
                 "\"name\": \"table, p99\"", "\"name\": \"table, processor time of the server\"");
+    }
+
+    @Test
+    void listsPodsWithKubectl() throws IOException, InterruptedException {
+        assertThat(bench("kubectl", "--lists", "1", "--kubectl", Peers.program("kubectl").toString()))
+                .contains("\"name\": \"get pods, p50\"", "\"name\": \"get pods, processor time of the server\"");
+    }
+
+    @Test
+    void aKubectlThatFailsIsNotMeasured() throws IOException, InterruptedException {
+        MyriadCommand.Result result = cluster.myriad("bench", "kubectl", "--kubectl", "/usr/bin/false");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.output()).contains("/usr/bin/false exited with code 1");
     }
 
     @ParameterizedTest

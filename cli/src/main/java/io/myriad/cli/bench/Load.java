@@ -15,6 +15,8 @@ public enum Load {
                     LoadOption.CONNECTIONS, "4")),
     /** Lists all pods. */
     LIST("List all pods as protobuf, JSON and a table.", Map.of(LoadOption.LISTS, "20")),
+    /** Lists all pods with kubectl. */
+    KUBECTL("Run 'kubectl get pods --all-namespaces'.", Map.of(LoadOption.LISTS, "3")),
     /** Lists the pods of a node. */
     NODE("List the pods of one node at a time.", Map.of(LoadOption.RATE, "100", LoadOption.DURATION, "10s",
             LoadOption.CONNECTIONS, "4")),
@@ -48,7 +50,7 @@ public enum Load {
     public static final String OF_EACH = "";
 
     /** What an API server does without controllers, scheduler and nodes: these can be compared. */
-    public static final List<Load> OF_API_SERVERS = List.of(LIST, NODE, LABEL, LEASE, WATCH, STORM);
+    public static final List<Load> OF_API_SERVERS = List.of(LIST, KUBECTL, NODE, LABEL, LEASE, WATCH, STORM);
 
     private final String description;
     private final Map<LoadOption, String> defaults;

@@ -15,6 +15,7 @@ interface LoadGenerator {
         return switch (load) {
             case FILL -> new FillLoad();
             case LIST -> new ListLoad();
+            case KUBECTL -> new KubectlLoad();
             case NODE -> new SelectionLoad(SelectionLoad::ofNodes);
             case LABEL -> new SelectionLoad(SelectionLoad::ofApps);
             case LEASE -> new LeaseLoad();

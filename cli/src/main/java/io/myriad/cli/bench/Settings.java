@@ -13,6 +13,8 @@ public final class Settings {
     public static final String KUBECONFIG = "kubeconfig";
     /** The kubeconfig file of the server that it is compared with. */
     public static final String PEER = "peer";
+    /** The program kubectl, for the load of that name. */
+    public static final String KUBECTL = "kubectl";
     /** The loads of a comparison, separated by commas; empty for all. */
     public static final String LOADS = "loads";
     /** {@code true} if a server elsewhere may be loaded without asking. */

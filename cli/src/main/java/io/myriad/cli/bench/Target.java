@@ -23,11 +23,13 @@ final class Target implements AutoCloseable {
     /** Servers accept a hundred on a connection. */
     private static final int STREAMS_PER_CONNECTION = 90;
 
+    private final Path kubeconfig;
     private final KubeConfig config;
     private final RandomGenerator random;
     private final ApiClient client;
 
-    private Target(KubeConfig config, RandomGenerator random) {
+    private Target(Path kubeconfig, KubeConfig config, RandomGenerator random) {
+        this.kubeconfig = kubeconfig;
         this.config = config;
         this.random = random;
         this.client = connect(1);
@@ -42,11 +44,15 @@ final class Target implements AutoCloseable {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
         consent.require(config.server());
-        return new Target(config, random);
+        return new Target(kubeconfig, config, random);
     }
 
     URI server() {
         return config.server();
+    }
+
+    Path kubeconfig() {
+        return kubeconfig;
     }
 
     KubeConfig config() {

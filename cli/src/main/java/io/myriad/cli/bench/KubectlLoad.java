@@ -1,0 +1,45 @@
+package io.myriad.cli.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.myriad.cli.UserError;
+import io.myriad.cli.terminal.Progress;
+
+/** Runs {@code kubectl get pods --all-namespaces}, one after the other. Most of its time is kubectl's own. */
+final class KubectlLoad implements LoadGenerator {
+    private static final String NAME = "get pods";
+
+    @Override
+    public List<Figure> run(Target target, Settings settings, Progress.Step step)
+            throws IOException, InterruptedException {
+        int lists = settings.count(LoadOption.LISTS);
+        Optional<ServerUsage> before = target.usage();
+        Latencies latencies = new Latencies();
+        for (int i = 1; i <= lists; i++) {
+            step.detail(i + " of " + lists);
+            long start = System.nanoTime();
+            getPods(settings.file(Settings.KUBECTL), target.kubeconfig());
+            latencies.add(System.nanoTime() - start);
+        }
+        List<Figure> figures = new ArrayList<>(latencies.figures(NAME, null));
+        ServerUsage.processorTime(NAME, before, target.usage(), lists).ifPresent(figures::add);
+        return figures;
+    }
+
+    private static void getPods(Path kubectl, Path kubeconfig) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(kubectl.toString(), "--kubeconfig=" + kubeconfig, "get", "pods",
+                "--all-namespaces").inheritIO().redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            int exitCode = process.waitFor();
+            if (exitCode != 0) {
+                throw new UserError(kubectl + " exited with code " + exitCode);
+            }
+        } finally {
+            process.destroy();
+        }
+    }
+}
