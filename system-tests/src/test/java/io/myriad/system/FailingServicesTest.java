@@ -13,6 +13,8 @@ import java.util.function.Function;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,15 +34,17 @@ class FailingServicesTest {
     private static final int PAUSES = Integer.getInteger("pauses", 10);
     private static final Duration PAUSE = Duration.ofSeconds(30);
     private static final int NODES = Integer.getInteger("nodes", 1_000);
+    private static final int PODS = Integer.getInteger("pods", 2 * NODES);
     private static final int WRITERS = 4;
     private static final int WRITES = 50;
 
     @TempDir
     static Path home;
+    private static TestCluster cluster;
 
     private interface Fault {
         /** Begins, and gives what ends it and waits until the service is well again. */
-        Recovery begin(TestCluster cluster, Service victim) throws Exception;
+        Recovery begin(Service victim) throws Exception;
     }
 
     private interface Recovery {
@@ -61,9 +65,23 @@ class FailingServicesTest {
         }
     }
 
+    @BeforeAll
+    static void fill() throws Exception {
+        cluster = TestCluster.create(home, "failing-test", "--separate", "--stores", "3", "--apiservers", "2",
+                "--controllers", "2", "--schedulers", "2", "--nodes", Integer.toString(NODES));
+        try (KubernetesClient client = cluster.client()) {
+            Web.fill(client, PODS);
+        }
+    }
+
+    @AfterAll
+    static void delete() throws Exception {
+        cluster.close();
+    }
+
     @Test
     void killed() throws Exception {
-        watchersMissNothing(KILLS, (cluster, victim) -> {
+        watchersMissNothing(KILLS, victim -> {
             TestCluster.kill(victim.pid());
             return () -> cluster.awaitAnother(victim);
         });
@@ -71,7 +89,7 @@ class FailingServicesTest {
 
     @Test
     void standingStill() throws Exception {
-        watchersMissNothing(PAUSES, (cluster, victim) -> {
+        watchersMissNothing(PAUSES, victim -> {
             CompletableFuture<Void> continued = TestCluster.pause(Set.of(victim.pid()), PAUSE);
             return () -> {
                 continued.join();
@@ -81,46 +99,47 @@ class FailingServicesTest {
     }
 
     private static void watchersMissNothing(int faults, Fault fault) throws Exception {
-        int replicas = 2 * NODES;
         Map<String, List<Outage>> outages = new TreeMap<>();
-        try (TestCluster cluster = TestCluster.create(home, "failing-test", "--separate", "--stores", "3",
-                "--apiservers", "2", "--controllers", "2", "--schedulers", "2", "--nodes", Integer.toString(NODES));
-                KubernetesClient first = cluster.client(cluster.serverUrls().getFirst());
-                KubernetesClient second = cluster.client(cluster.serverUrls().getLast())) {
-            Web.create(first, replicas);
-            Web.awaitAvailable(first, replicas);
-            try (WatchedObjects<ConfigMap> maps = new WatchedObjects<>(first.configMaps().inAnyNamespace());
-                    WatchedObjects<ConfigMap> sameMaps = new WatchedObjects<>(second.configMaps().inAnyNamespace());
-                    WatchedObjects<Pod> pods = new WatchedObjects<>(first.pods().inAnyNamespace());
-                    WatchedObjects<Pod> samePods = new WatchedObjects<>(second.pods().inAnyNamespace())) {
-                try (AcknowledgedWrites writes = new AcknowledgedWrites(WRITERS, cluster.clients())) {
-                    for (int number = 0; number < faults; number++) {
-                        List<Service> services = cluster.services();
-                        Service victim = services.get(number % services.size());
-                        writes.awaitMore(WRITES);
-                        writes.takeLongestGap();
-                        long begin = System.nanoTime();
-                        Recovery recovery = fault.begin(cluster, victim);
-                        KubernetesClient other = victim.name().equals("apiserver-1") ? second : first;
-                        Web.scale(other, ++replicas);
-                        Web.awaitAvailable(other, replicas);
-                        Duration untilNewPod = Duration.ofNanos(System.nanoTime() - begin);
-                        recovery.await();
-                        writes.awaitMore(WRITES);
-                        Outage outage = new Outage(writes.takeLongestGap(), untilNewPod);
-                        System.out.printf("%d: %s, %s%n", number + 1, victim.name(), outage);
-                        outages.computeIfAbsent(victim.kind(), kind -> new ArrayList<>()).add(outage);
-                    }
-                    writes.verify(first);
-                    writes.verify(second);
+        try (KubernetesClient first = cluster.client(cluster.serverUrls().getFirst());
+                KubernetesClient second = cluster.client(cluster.serverUrls().getLast());
+                WatchedObjects<ConfigMap> maps = new WatchedObjects<>(first.configMaps().inAnyNamespace());
+                WatchedObjects<ConfigMap> sameMaps = new WatchedObjects<>(second.configMaps().inAnyNamespace());
+                WatchedObjects<Pod> pods = new WatchedObjects<>(first.pods().inAnyNamespace());
+                WatchedObjects<Pod> samePods = new WatchedObjects<>(second.pods().inAnyNamespace())) {
+            try (AcknowledgedWrites writes = new AcknowledgedWrites(WRITERS, cluster.clients())) {
+                for (int number = 0; number < faults; number++) {
+                    List<Service> services = cluster.services();
+                    Service victim = services.get(number % services.size());
+                    Outage outage = measure(fault, victim, writes,
+                            victim.name().equals("apiserver-1") ? second : first);
+                    System.out.printf("%d: %s, %s%n", number + 1, victim.name(), outage);
+                    outages.computeIfAbsent(victim.kind(), kind -> new ArrayList<>()).add(outage);
                 }
-                for (WatchedObjects<?> watched : List.of(maps, sameMaps, pods, samePods)) {
-                    watched.assertComplete();
-                    assertThat(watched.events()).isPositive();
-                    System.out.printf("%d events, each once%n", watched.events());
-                }
+                writes.verify(first);
+                writes.verify(second);
+            }
+            for (WatchedObjects<?> watched : List.of(maps, sameMaps, pods, samePods)) {
+                watched.assertComplete();
+                assertThat(watched.events()).isPositive();
+                System.out.printf("%d events, each once%n", watched.events());
             }
         }
         outages.forEach((kind, all) -> System.out.println(Outage.summary(kind, all)));
+    }
+
+    /** @param client of an API server that is not the victim */
+    private static Outage measure(Fault fault, Service victim, AcknowledgedWrites writes, KubernetesClient client)
+            throws Exception {
+        int replicas = Web.replicas(client) + 1;
+        writes.awaitMore(WRITES);
+        writes.takeLongestGap();
+        long begin = System.nanoTime();
+        Recovery recovery = fault.begin(victim);
+        Web.scale(client, replicas);
+        Web.awaitAvailable(client, replicas);
+        Duration untilNewPod = Duration.ofNanos(System.nanoTime() - begin);
+        recovery.await();
+        writes.awaitMore(WRITES);
+        return new Outage(writes.takeLongestGap(), untilNewPod);
     }
 }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -26,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FilledHandOverTest {
     private static final int NODES = Integer.getInteger("nodes", 10_000);
     private static final int PODS = Integer.getInteger("pods", 20 * NODES);
-    private static final Duration FILLING = Duration.ofHours(1);
     private static final Pattern LISTS = Pattern.compile("(?m)^informer_lists_total\\{.*} (\\S+)");
 
     @TempDir
@@ -41,8 +39,7 @@ class FilledHandOverTest {
         try (TestCluster cluster = TestCluster.create(home, "filled-test", "--separate", "--controllers", "2",
                 "--schedulers", "2", "--nodes", Integer.toString(NODES));
                 KubernetesClient client = cluster.client()) {
-            Web.create(client, PODS);
-            Web.awaitAvailable(client, PODS, FILLING);
+            Web.fill(client, PODS);
             withoutLists(cluster, () -> HandOver.planned(cluster, "planned"));
             withoutLists(cluster, () -> HandOver.crash(cluster, "killed"));
         }

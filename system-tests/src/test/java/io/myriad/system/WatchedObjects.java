@@ -3,12 +3,12 @@ package io.myriad.system;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListMeta;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
@@ -24,6 +24,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * twice or in the wrong order, and changes of {@link AcknowledgedWrites} that were left out.
  */
 final class WatchedObjects<T extends HasMetadata> implements Watcher<T>, AutoCloseable {
+    private static final long PAGE = 1_000;
+
+    private record Listed(long version, Map<String, Long> versions) {}
+
     private final FilterWatchListDeletable<T, ? extends KubernetesResourceList<T>, ?> collection;
     private final Map<String, Long> versions;
     private final Map<String, Long> numbers = new HashMap<>();
@@ -34,17 +38,24 @@ final class WatchedObjects<T extends HasMetadata> implements Watcher<T>, AutoClo
 
     WatchedObjects(FilterWatchListDeletable<T, ? extends KubernetesResourceList<T>, ?> collection) {
         this.collection = collection;
-        KubernetesResourceList<T> list = collection.list();
-        this.version = Long.parseLong(list.getMetadata().getResourceVersion());
-        this.versions = versions(list.getItems());
+        Listed listed = list();
+        this.version = listed.version;
+        this.versions = listed.versions;
         this.watch = collection.watch(
                 new ListOptionsBuilder().withResourceVersion(Long.toString(version)).build(), this);
     }
 
-    private static <T extends HasMetadata> Map<String, Long> versions(List<T> objects) {
-        Map<String, Long> versions = new TreeMap<>();
-        objects.forEach(object -> versions.put(key(object), version(object)));
-        return versions;
+    /** In pages, as all pods of a large cluster do not fit into a test's heap. */
+    private Listed list() {
+        Map<String, Long> found = new HashMap<>();
+        ListMeta last = new ListMeta();
+        do {
+            KubernetesResourceList<T> page = collection
+                    .list(new ListOptionsBuilder().withLimit(PAGE).withContinue(last.getContinue()).build());
+            page.getItems().forEach(object -> found.put(key(object), version(object)));
+            last = page.getMetadata();
+        } while (last.getContinue() != null && !last.getContinue().isEmpty());
+        return new Listed(Long.parseLong(last.getResourceVersion()), found);
     }
 
     private static String key(HasMetadata object) {
@@ -93,7 +104,7 @@ final class WatchedObjects<T extends HasMetadata> implements Watcher<T>, AutoClo
     /** Fails unless every change was heard of once, and the cache becomes what a consistent list says. */
     void assertComplete() {
         Await.until("the cache is what a list says", TestCluster.PATIENCE,
-                () -> versions().equals(versions(collection.list().getItems())));
+                () -> list().versions.equals(versions()));
         assertThat(wrong).isEmpty();
     }
 

@@ -16,6 +16,7 @@ import io.myriad.testing.Await;
 /** The Deployment that tests run, {@code default/web}. */
 final class Web {
     private static final String NAME = "web";
+    private static final Duration FILLING = Duration.ofHours(1);
 
     private Web() {}
 
@@ -30,6 +31,16 @@ final class Web {
                 .withMatchLabels(labels).endSelector().withNewTemplate().withNewMetadata().withLabels(labels)
                 .endMetadata().withNewSpec().addNewContainer().withName("web").withImage("nginx").endContainer()
                 .endSpec().endTemplate().endSpec().build()).create();
+    }
+
+    /** Creates it with as many replicas as a large cluster has, and waits for them. */
+    static void fill(KubernetesClient client, int replicas) {
+        create(client, replicas);
+        awaitAvailable(client, replicas, FILLING);
+    }
+
+    static int replicas(KubernetesClient client) {
+        return get(client).getSpec().getReplicas();
     }
 
     private static Deployment get(KubernetesClient client) {
