@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +30,7 @@ import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.storage.LocalInformer;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.metrics.GaugeFamily;
 import io.myriad.metrics.MetricsText;
 
 /**
@@ -62,7 +62,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("aggregator").unstarted(this::run);
     private final boolean simulatedMetrics;
     private final MeterRegistry registry;
-    private final MultiGauge unavailable;
+    private final GaugeFamily unavailable;
     private volatile Extensions extensions;
 
     /**
@@ -73,7 +73,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     public Aggregator(ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer, ExtensionReader reader,
             boolean simulatedMetrics, InstantSource clock, MeterRegistry registry) {
         this.registry = registry;
-        this.unavailable = MultiGauge.builder(UNAVAILABLE).register(registry);
+        this.unavailable = new GaugeFamily(registry, UNAVAILABLE);
         this.simulatedMetrics = simulatedMetrics;
         this.extensions = simulatedMetrics ? new Extensions(1, List.of(SimulatedMetrics.EXTENSION)) : Extensions.NONE;
         this.lookup = lookup;
@@ -123,12 +123,12 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         extensions.all().forEach(extension -> before.put(extension.api().name(), extension));
         List<Extension> found = new ArrayList<>();
         Map<ObjectNode, Check> checks = new IdentityHashMap<>();
-        List<MultiGauge.Row<?>> shown = new ArrayList<>();
+        Map<Tags, Number> shown = new HashMap<>();
         for (ObjectNode apiService : lookup.select(API_SERVICES, "", "", "")) {
             ExtensionApi api = ExtensionApi.of(apiService);
             Check check = api == null ? null : check(api);
             Tags name = Tags.of("name", apiService.path("metadata").path("name").asString(""));
-            shown.add(MultiGauge.Row.of(name, check == null || check.available ? 0 : 1));
+            shown.put(name, check == null || check.available ? 0 : 1);
             if (api == null || check == null) {
                 continue;
             }
@@ -138,7 +138,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
                     : new Extension(api, false, known.resources(), known.openApi()));
             checks.put(apiService, check);
         }
-        unavailable.register(shown, true);
+        unavailable.set(shown);
         boolean any = !found.isEmpty();
         if (simulatedMetrics && found.stream().noneMatch(extension -> extension.available()
                 && extension.api().name().equals(SimulatedMetrics.EXTENSION.api().name()))) {

@@ -4,15 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+
+import io.myriad.metrics.GaugeFamily;
 
 /** Counts how often the {@link AuthenticationConfiguration} was read again, with kube-apiserver's names and labels. */
 public final class ReloadMetrics {
@@ -21,14 +20,14 @@ public final class ReloadMetrics {
     private final MeterRegistry registry;
     private final InstantSource clock;
     private final String server;
-    private final MultiGauge timestamps;
-    private final Map<String, Long> lastSeconds = new TreeMap<>();
+    private final GaugeFamily timestamps;
+    private final Map<Tags, Long> lastSeconds = new HashMap<>();
 
     /** @param server what tells this server from others */
     public ReloadMetrics(MeterRegistry registry, InstantSource clock, String server) {
         this.registry = registry;
         this.clock = clock;
-        this.timestamps = MultiGauge.builder(PREFIX + "_last_timestamp_seconds").register(registry);
+        this.timestamps = new GaugeFamily(registry, PREFIX + "_last_timestamp_seconds");
         try {
             this.server = "sha256:" + HexFormat.of().formatHex(
                     MessageDigest.getInstance("SHA-256").digest(server.getBytes(StandardCharsets.UTF_8)));
@@ -41,10 +40,8 @@ public final class ReloadMetrics {
     public synchronized void read(boolean success) {
         String status = success ? "success" : "failure";
         registry.counter(PREFIX + "s_total", tags(status)).increment();
-        lastSeconds.put(status, clock.instant().getEpochSecond());
-        List<MultiGauge.Row<?>> rows = new ArrayList<>();
-        lastSeconds.forEach((label, seconds) -> rows.add(MultiGauge.Row.of(tags(label), seconds)));
-        timestamps.register(rows, true);
+        lastSeconds.put(tags(status), clock.instant().getEpochSecond());
+        timestamps.set(lastSeconds);
     }
 
     private Tags tags(String status) {

@@ -1,6 +1,5 @@
 package io.myriad.controller.endpointslice;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,10 +12,10 @@ import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.metrics.GaugeFamily;
 
 /** How many endpoints and slices there are, and how they change; with upstream's names and buckets. Thread-safe. */
 final class SliceMetrics {
@@ -44,14 +43,14 @@ final class SliceMetrics {
     private final Map<ObjectKey, Figures> services = new ConcurrentHashMap<>();
     private final DistributionSummary added;
     private final DistributionSummary removed;
-    private final MultiGauge distributions;
+    private final GaugeFamily distributions;
 
     SliceMetrics(MeterRegistry registry) {
         this.added = DistributionSummary.builder(PREFIX + "endpoints_added_per_sync").serviceLevelObjectives(BOUNDS)
                 .register(registry);
         this.removed = DistributionSummary.builder(PREFIX + "endpoints_removed_per_sync")
                 .serviceLevelObjectives(BOUNDS).register(registry);
-        this.distributions = MultiGauge.builder(PREFIX + "services_count_by_traffic_distribution").register(registry);
+        this.distributions = new GaugeFamily(registry, PREFIX + "services_count_by_traffic_distribution");
         gauge(registry, "endpoints_desired", Figures::endpoints);
         gauge(registry, "num_endpoint_slices", Figures::slices);
         gauge(registry, "desired_endpoint_slices", Figures::needed);
@@ -77,12 +76,10 @@ final class SliceMetrics {
     }
 
     private synchronized void showDistributions() {
-        Map<String, Integer> counts = new HashMap<>();
+        Map<Tags, Integer> counts = new HashMap<>();
         services.values().stream().map(Figures::trafficDistribution).filter(wish -> !wish.isEmpty())
-                .forEach(wish -> counts.merge(wish, 1, Integer::sum));
-        List<MultiGauge.Row<?>> rows = new ArrayList<>();
-        counts.forEach((wish, count) -> rows.add(MultiGauge.Row.of(Tags.of("traffic_distribution", wish), count)));
-        distributions.register(rows, true);
+                .forEach(wish -> counts.merge(Tags.of("traffic_distribution", wish), 1, Integer::sum));
+        distributions.set(counts);
     }
 
     /** Counts the endpoints that come and go with a plan. */

@@ -1,11 +1,12 @@
 package io.myriad.controller.nodelifecycle;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+
+import io.myriad.metrics.GaugeFamily;
 
 /** What zones are like, and how often nodes in them were emptied; with upstream's names. */
 final class ZoneMetrics {
@@ -13,31 +14,31 @@ final class ZoneMetrics {
     private static final double PERCENT = 100;
 
     private final MeterRegistry registry;
-    private final MultiGauge sizes;
-    private final MultiGauge lost;
-    private final MultiGauge health;
+    private final GaugeFamily sizes;
+    private final GaugeFamily lost;
+    private final GaugeFamily health;
 
     ZoneMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.sizes = MultiGauge.builder(PREFIX + "zone_size").register(registry);
-        this.lost = MultiGauge.builder(PREFIX + "unhealthy_nodes_in_zone").register(registry);
-        this.health = MultiGauge.builder(PREFIX + "zone_health").register(registry);
+        this.sizes = new GaugeFamily(registry, PREFIX + "zone_size");
+        this.lost = new GaugeFamily(registry, PREFIX + "unhealthy_nodes_in_zone");
+        this.health = new GaugeFamily(registry, PREFIX + "zone_health");
     }
 
     void surveyed(Zones zones) {
-        List<MultiGauge.Row<?>> sizeRows = new ArrayList<>();
-        List<MultiGauge.Row<?>> lostRows = new ArrayList<>();
-        List<MultiGauge.Row<?>> healthRows = new ArrayList<>();
+        Map<Tags, Number> sizeRows = new HashMap<>();
+        Map<Tags, Number> lostRows = new HashMap<>();
+        Map<Tags, Number> healthRows = new HashMap<>();
         zones.forEach((zone, ready, notReady) -> {
             Tags tags = tags(zone);
-            sizeRows.add(MultiGauge.Row.of(tags, ready + notReady));
-            lostRows.add(MultiGauge.Row.of(tags, notReady));
+            sizeRows.put(tags, ready + notReady);
+            lostRows.put(tags, notReady);
             registry.counter(PREFIX + "evictions_total", tags); // rates begin at 0
-            healthRows.add(MultiGauge.Row.of(tags, PERCENT * ready / (ready + notReady)));
+            healthRows.put(tags, PERCENT * ready / (ready + notReady));
         });
-        sizes.register(sizeRows, true);
-        lost.register(lostRows, true);
-        health.register(healthRows, true);
+        sizes.set(sizeRows);
+        lost.set(lostRows);
+        health.set(healthRows);
     }
 
     /** A node was given the taint that makes its pods go. */
