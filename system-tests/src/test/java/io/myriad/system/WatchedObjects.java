@@ -104,7 +104,7 @@ final class WatchedObjects<T extends HasMetadata> implements Watcher<T>, AutoClo
     /** Fails unless every change was heard of once, and the cache becomes what a consistent list says. */
     void assertComplete() {
         Await.until("the cache is what a list says", TestCluster.PATIENCE,
-                () -> list().versions.equals(versions()));
+                () -> !wrong.isEmpty() || list().versions.equals(versions()));
         assertThat(wrong).isEmpty();
     }
 

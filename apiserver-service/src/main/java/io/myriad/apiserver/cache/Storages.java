@@ -59,6 +59,8 @@ public final class Storages implements AutoCloseable {
     private final MeterRegistry metrics;
     private final CacheLimits limits;
     private final CacheMemory memory;
+    /** Changes do not age while the server waits for its caches: its clients cannot come back for them yet. */
+    private final PausableClock historyClock = new PausableClock(System::nanoTime);
     private final Map<String, WatchCache> byPrefix = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors
             .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("compact-", 0).factory());
@@ -160,7 +162,7 @@ public final class Storages implements AutoCloseable {
         CacheMetrics measured = new CacheMetrics(metrics, resource.group(), resource.resource());
         return new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
                 feed(resource.groupResource()), watchField,
-                Filling.of(resource.groupResource()), limits, System::nanoTime);
+                Filling.of(resource.groupResource()), limits, historyClock);
     }
 
     private Feed feed(String groupResource) {
@@ -202,7 +204,8 @@ public final class Storages implements AutoCloseable {
         LOG.info("Initialized {} watch caches in {} ms", awaited.size(), millisSince(start));
     }
 
-    private static boolean completes(CompletableFuture<Void> filled, Duration patience) {
+    private boolean completes(CompletableFuture<Void> filled, Duration patience) {
+        historyClock.pause();
         try {
             filled.get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return true;
@@ -213,6 +216,8 @@ public final class Storages implements AutoCloseable {
             throw new IllegalStateException("interrupted while initializing watch caches", interrupted);
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
+        } finally {
+            historyClock.resume();
         }
     }
 
