@@ -416,7 +416,7 @@ final class MyriadTest {
         assertThat(complaint("bench", "list", "--kubeconfig", "/none")).startsWith("myriad: /none does not exist");
         assertThat(complaint("bench", "compare", "--etcd", "/none")).contains("--etcd FILE");
         assertThat(complaint("bench", "compare", "churn"))
-                .isEqualTo("myriad: loads that can be compared: list, node, label, lease, watch, storm\n");
+                .isEqualTo("myriad: loads that can be compared: list, kubectl, node, label, lease, watch, storm\n");
         assertThat(complaint("completion", "tcsh"))
                 .isEqualTo("myriad: unsupported shell 'tcsh'; supported shells: bash, zsh, fish\n");
     }
