@@ -66,6 +66,8 @@
     <archunit.version>1.5.0</archunit.version>
     <jetcd.version>0.8.6</jetcd.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Read by system-tests/fuzz. -->
+    <jazzer.version>0.30.0</jazzer.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.0</jspecify.version>

@@ -9,4 +9,13 @@
   <artifactId>testing</artifactId>
   <description>What the tests and benchmarks of several modules need; no part of the product</description>
 
+
+  <dependencies>
+    <!-- Fuzz targets inherit a test. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>
