@@ -147,9 +147,10 @@ public final class CronSchedule {
         if (text.isEmpty()) {
             throw new IllegalArgumentException("empty spec string");
         }
-        if (text.startsWith("TZ=") || text.startsWith("CRON_TZ=")) {
-            return parseZoned(text);
-        }
+        return text.startsWith("TZ=") || text.startsWith("CRON_TZ=") ? parseZoned(text) : parseTimes(text, zone);
+    }
+
+    private static CronSchedule parseTimes(String text, ZoneId zone) {
         if (!text.startsWith("@")) {
             return new CronSchedule(Fields.of(text), zone, null);
         }
@@ -180,7 +181,7 @@ public final class CronSchedule {
         if (zone == null) {
             throw new IllegalArgumentException("provided bad location " + name + ": unknown time zone " + name);
         }
-        return parse(text.substring(space).strip(), zone);
+        return parseTimes(text.substring(space).strip(), zone);
     }
 
     /** The time zone with a name of the IANA database, or null. */
@@ -193,6 +194,9 @@ public final class CronSchedule {
         Instant second = after.truncatedTo(ChronoUnit.SECONDS);
         if (period != null) {
             return second.plus(period);
+        }
+        if (fields.minutes.bits == 0 || fields.hours.bits == 0) {
+            return null; // a field of commas alone; searching would visit every minute
         }
         ZonedDateTime time = second.plusSeconds(1).atZone(zone);
         int lastYear = time.getYear() + YEARS_MAX;
