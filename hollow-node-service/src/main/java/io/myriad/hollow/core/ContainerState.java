@@ -7,6 +7,8 @@ import java.util.function.Function;
 sealed interface ContainerState {
     /** The exit code of a container that was killed. */
     int KILLED = 137;
+    /** The exit code of a container that was stopped with SIGTERM, which simulated containers do not handle. */
+    int STOPPED = 143;
 
     /** What a running container's probes say. */
     enum Health {

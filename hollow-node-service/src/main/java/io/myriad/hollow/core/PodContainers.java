@@ -286,7 +286,7 @@ final class PodContainers {
     /** Running containers get other images. */
     void replace() {
         events().changed(pod());
-        last = ended(0);
+        last = ended(ContainerState.STOPPED);
         restarts++;
         run();
     }
@@ -459,12 +459,12 @@ final class PodContainers {
         events().stopping(pod());
     }
 
-    /** They have stopped because the pod is being deleted. */
-    void stopped() {
+    /** They have stopped because the pod is being deleted; those that were running exit with the code of the signal. */
+    void stopped(int exitCode) {
         close();
         turned = clock();
         if (containers instanceof ContainerState.Running) {
-            containers = ended(0);
+            containers = ended(exitCode);
         } else if (last != null && containers instanceof ContainerState.Waiting) {
             containers = last;
         }

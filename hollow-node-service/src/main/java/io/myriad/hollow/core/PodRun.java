@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param allocated the spec whose resources the containers have
  * @param phase of the pod
  * @param failure why the pod has failed as a whole, if it has
+ * @param signalExitCode the exit code of containers that the kubelet has stopped or killed; 0 if it has not
  * @param address the pod's, empty while it has no sandbox
  * @param accepted when the kubelet took the pod
  * @param resizeProblem why the pod cannot have the resources it wants, or empty
  */
-record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, String hostAddress, String address,
+record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int signalExitCode,
+        String hostAddress, String address,
         Instant accepted, String resizeProblem, Containers containers) {
     /**
      * The pod's containers.
@@ -52,9 +54,15 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, Str
             return state;
         }
         return hasEnded()
-                ? new ContainerState.Terminated(failure == null ? 0 : ContainerState.KILLED, 0, containers.begun(),
+                ? new ContainerState.Terminated(signalExitCode, 0, containers.begun(),
                         containers.turned())
                 : new ContainerState.Running(containers.begun(), ContainerState.Health.READY, 0);
+    }
+
+    /** The final state of a sidecar or an ephemeral container, which runs until the kubelet stops it. */
+    ContainerState stoppedAfter(Instant started) {
+        return new ContainerState.Terminated(signalExitCode == 0 ? ContainerState.STOPPED : signalExitCode, 0, started,
+                containers.turned());
     }
 
     boolean hasEnded() {

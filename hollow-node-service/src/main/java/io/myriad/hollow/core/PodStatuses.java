@@ -83,7 +83,7 @@ final class PodStatuses {
                 Container container = pod.spec().ephemeralContainers().get(i);
                 container(ephemeral, pod, container,
                         run.hasEnded()
-                                ? new ContainerState.Terminated(0, 0, started, run.containers().turned())
+                                ? run.stoppedAfter(started)
                                 : new ContainerState.Running(started, ContainerState.Health.UNREADY, 0),
                         null, 0, container.resources()).remove("started");
             }
@@ -104,7 +104,7 @@ final class PodStatuses {
             return new ContainerState.Terminated(0, 0, run.containers().begun(), run.containers().begun());
         }
         return run.hasEnded()
-                ? new ContainerState.Terminated(0, 0, run.containers().begun(), run.containers().turned())
+                ? run.stoppedAfter(run.containers().begun())
                 : new ContainerState.Running(run.containers().begun(), ContainerState.Health.READY, 0);
     }
 

@@ -42,6 +42,8 @@ final class PodWorker {
     /** A resize has waited, and the API may still say so. */
     private boolean resizeDeferred;
     private @Nullable PodFailure failure;
+    /** The exit code of containers that the kubelet has stopped or killed; 0 if it has not. */
+    private int signalExitCode;
     /** Set for the end of the time that the pod may be active, then for that of its termination. */
     private TimingWheel.@Nullable Timer timer;
     /** The API has shown what was written last: if it shows something else now, somebody has changed it. */
@@ -160,7 +162,7 @@ final class PodWorker {
 
     /** What is known of the pod now. */
     private PodRun now() {
-        return new PodRun(allocated, phase(), failure, kubelet.hostAddress(),
+        return new PodRun(allocated, phase(), failure, signalExitCode, kubelet.hostAddress(),
                 containers.haveSandbox() ? address : "", accepted, resizeProblem, containers.now());
     }
 
@@ -172,7 +174,8 @@ final class PodWorker {
             case CREATING, HELD -> "Pending";
             case CRASHED -> containers.areInitializing() ? "Pending" : "Running";
             case RUNNING -> "Running";
-            case ENDED -> failure != null || containers.haveFailed() ? "Failed" : "Succeeded";
+            case ENDED -> failure != null || containers.haveFailed()
+                    || signalExitCode != 0 && !pod.spec().others().isEmpty() ? "Failed" : "Succeeded";
         };
     }
 
@@ -338,6 +341,7 @@ final class PodWorker {
 
     private void fail(PodFailure why) {
         failure = why;
+        signalExitCode = ContainerState.KILLED;
         containers.kill();
     }
 
@@ -367,7 +371,10 @@ final class PodWorker {
         state = State.REMOVING;
         settled = false;
         if (ran) {
-            containers.stopped();
+            signalExitCode = pod.graceSeconds() * 1_000.0 > kubelet.context.profile().podStopMillis()
+                    ? ContainerState.STOPPED
+                    : ContainerState.KILLED;
+            containers.stopped(signalExitCode);
             report();
         } else {
             containers.close();

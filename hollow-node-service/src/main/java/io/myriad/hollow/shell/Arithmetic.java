@@ -89,7 +89,7 @@ final class Arithmetic {
                     long right = assignment();
                     long value = operator.equals("=")
                             ? right
-                            : apply(operator.substring(0, operator.length() - 1), variable(name), right);
+                            : applyChecked(operator.substring(0, operator.length() - 1), variable(name), right);
                     set(name, value);
                     depth--;
                     return value;
@@ -141,7 +141,7 @@ final class Arithmetic {
             long before = left;
             boolean needed = !(operator.equals("||") && left != 0 || operator.equals("&&") && left == 0);
             long right = skipUnless(needed, () -> binary(level + 1));
-            left = apply(operator, before, right);
+            left = applyChecked(operator, before, right);
         }
         return left;
     }
@@ -158,13 +158,18 @@ final class Arithmetic {
         return null;
     }
 
-    private long apply(String operator, long left, long right) throws ShellException {
+    private long applyChecked(String operator, long left, long right) throws ShellException {
         if (right == 0 && (operator.equals("/") || operator.equals("%"))) {
             if (skipped > 0) {
                 return 0;
             }
             throw failure("division by zero");
         }
+        return apply(operator, left, right);
+    }
+
+    /** Applies a binary operator. The caller has checked that a divisor is not zero. */
+    static long apply(String operator, long left, long right) {
         return switch (operator) {
             case "||" -> left != 0 || right != 0 ? 1 : 0;
             case "&&" -> left != 0 && right != 0 ? 1 : 0;

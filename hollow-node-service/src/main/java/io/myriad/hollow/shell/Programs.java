@@ -26,6 +26,7 @@ final class Programs {
             Map.entry("env", Programs::env),
             Map.entry("printenv", Programs::env),
             Map.entry("seq", Programs::sequence),
+            Map.entry("expr", Expr::run),
             Map.entry("date", Date::run),
             Map.entry("hostname", Programs::hostname),
             Map.entry("pwd", invocation -> invocation.print(invocation.directory() + "\n")),

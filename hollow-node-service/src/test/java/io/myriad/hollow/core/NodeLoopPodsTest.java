@@ -125,9 +125,9 @@ class NodeLoopPodsTest extends NodeLoopFixture {
         assertThat(podCalls()).isEmpty();
         assertThat(api.events).containsExactly("web/c Killing: Stopping container c");
         pass(250);
-        assertThat(podCalls()).containsExactly("pod web Succeeded");
+        assertThat(podCalls()).containsExactly("pod web Failed");
         assertThat(lastStatus().path("containerStatuses").path(0).path("state").path("terminated").path("exitCode")
-                .asInt(-1)).isZero();
+                .asInt(-1)).isEqualTo(143);
         answerPod(200);
         assertThat(podCalls()).containsExactly("delete web");
         answerPod(200);
@@ -233,7 +233,7 @@ class NodeLoopPodsTest extends NodeLoopFixture {
                 web(",'deletionTimestamp':'2026-01-01T00:00:00Z','deletionGracePeriodSeconds':30", "")));
         pass(250);
         answerPod(422);
-        assertThat(podCalls()).containsExactly("pod web Succeeded", "delete web");
+        assertThat(podCalls()).containsExactly("pod web Failed", "delete web");
         answerPod(200);
         tell(new NodeInput.LeaseWritten(0, 200, FakeNodeApi.lease("2")));
         assertThat(podCalls()).isEmpty();

@@ -92,6 +92,22 @@ class PodBehaviorTest {
         assertThat(phase()).isEqualTo(phase);
     }
 
+    /** The Job would be complete if the pod succeeded. */
+    @ParameterizedTest
+    @CsvSource({"30, 143", "0, 137"})
+    void allContainersOfADeletedPodFail(int graceSeconds, int exitCode) {
+        String spec = """
+                'restartPolicy':'Never','initContainers':[{'name':'s','image':'app','restartPolicy':'Always'}],
+                'containers':[{'name':'a','image':'app','command':['sleep','900']},{'name':'b','image':'app'}]""";
+        node.see(annotations("container", "a"), spec, "");
+        node.pass(2_000);
+        node.see(annotations("container", "a") + ",'deletionTimestamp':'2026-01-01T00:00:02Z',"
+                + "'deletionGracePeriodSeconds':" + graceSeconds, spec, "'phase':'Running'");
+        node.pass(300);
+        assertThat(phase()).isEqualTo("Failed");
+        assertThat(node.status().findValues("exitCode")).hasSize(3).allMatch(code -> code.asInt() == exitCode);
+    }
+
     @Test
     void aLoopWithoutAnEndRunsForEver() {
         node.see("", command("Never", "'sh','-c','while true; do date; sleep 10; done'"), "");

@@ -47,7 +47,7 @@ class PodWriteQueueTest {
                 "'deletionTimestamp':'2026-01-01T00:00:00Z','deletionGracePeriodSeconds':30")));
         node.advance(1_000);
         answer(0, 200);
-        assertThat(node.api.take()).containsExactly("pod web-128 Succeeded");
+        assertThat(node.api.take()).containsExactly("pod web-128 Failed");
     }
 
     @Test
