@@ -9,7 +9,6 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelRuntime;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -19,11 +18,11 @@ import tools.jackson.databind.JsonNode;
  */
 public final class AdmissionExpression {
     private final String error;
-    private final CelRuntime.@Nullable Program program;
+    private final @Nullable Program program;
     private final CelType type;
     private final boolean isPatch;
 
-    private AdmissionExpression(String error, CelRuntime.@Nullable Program program, CelType type, boolean isPatch) {
+    private AdmissionExpression(String error, @Nullable Program program, CelType type, boolean isPatch) {
         this.error = error;
         this.program = program;
         this.type = type;
@@ -114,7 +113,7 @@ public final class AdmissionExpression {
         return plain;
     }
 
-    static Object evaluate(CelRuntime.Program program, Map<String, Object> variables, CostBudget budget) {
+    static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget) {
         try {
             return Environment.evaluate(program, variables, budget);
         } catch (CostBudget.ExceededException exceeded) {

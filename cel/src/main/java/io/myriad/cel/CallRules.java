@@ -3,8 +3,6 @@ package io.myriad.cel;
 import java.util.Optional;
 import java.util.Set;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.cel.bundle.Cel;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
@@ -15,6 +13,8 @@ import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.validator.CelAstValidator;
+
+import io.myriad.api.regex.Regex;
 
 /**
  * Validates calls beyond the types of their arguments: lists must have elements that can be added or compared, and
@@ -35,7 +35,8 @@ final class CallRules implements CelAstValidator {
                 case "sum" -> elements(tree, node.id(), call, SUMMABLE, issues);
                 case "min", "max", "isSorted" -> elements(tree, node.id(), call, COMPARABLE, issues);
                 case "format" -> format(tree, node.id(), call, issues);
-                case "matches" -> pattern(call.args().getLast(), issues);
+                case "matches" -> pattern(call.function(), call.args().getLast(), issues);
+                case "find", "findAll" -> pattern(call.function(), call.args().getFirst(), issues);
                 default -> {
                     // The types say enough.
                 }
@@ -53,15 +54,15 @@ final class CallRules implements CelAstValidator {
     }
 
     /** A pattern that is written out has to be one of the syntax that evaluation uses, which is not Java's. */
-    private static void pattern(CelExpr argument, IssuesFactory issues) {
+    private static void pattern(String function, CelExpr argument, IssuesFactory issues) {
         if (argument.getKind() != Kind.CONSTANT
                 || argument.constant().getKind() != CelConstant.Kind.STRING_VALUE) {
             return;
         }
         try {
-            Pattern.compile(argument.constant().stringValue());
-        } catch (PatternSyntaxException malformed) {
-            issues.addError(argument.id(), "invalid matches argument: " + malformed.getMessage());
+            Regex.compile(argument.constant().stringValue());
+        } catch (IllegalArgumentException malformed) {
+            issues.addError(argument.id(), "invalid " + function + " argument: " + malformed.getMessage());
         }
     }
 

@@ -59,7 +59,7 @@ final class Compilation {
         CelType self = Objects.requireNonNullElse(types.of(schema), SimpleType.DYN);
         try {
             CelCompiler compiler = compiler(Environment.compilerOfStored(), types, self, optionalOldSelf(rule));
-            CelAbstractSyntaxTree tree = compiler.compile(rule.expression()).getAst();
+            CelAbstractSyntaxTree tree = Environment.checkTypes(compiler, rule.expression());
             CompiledRule compiled = new CompiledRule(rule, Environment.program(tree), usesOldSelf(tree), null, "", "",
                     0, 0);
             return rule.messageExpression().isEmpty() ? compiled : withMessage(compiled, compiler);

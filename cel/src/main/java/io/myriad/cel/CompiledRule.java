@@ -1,6 +1,5 @@
 package io.myriad.cel;
 
-import dev.cel.runtime.CelRuntime;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.custom.Structural;
@@ -17,8 +16,8 @@ import io.myriad.api.custom.Structural;
  * @param cost what one evaluation costs at most
  * @param messageCost what making the message costs at most
  */
-record CompiledRule(Structural.Rule rule, CelRuntime.@Nullable Program program, boolean usesOldSelf,
-        CelRuntime.@Nullable Program message, String error, String messageError,
+record CompiledRule(Structural.Rule rule, @Nullable Program program, boolean usesOldSelf,
+        @Nullable Program message, String error, String messageError,
         double cost, double messageCost) {
     /** Whether the rule holds for values that were not there before, where it names {@code oldSelf}. */
     boolean optionalOldSelf() {
@@ -26,7 +25,7 @@ record CompiledRule(Structural.Rule rule, CelRuntime.@Nullable Program program, 
     }
 
     /** The rule with what makes its message. */
-    CompiledRule withMessage(CelRuntime.@Nullable Program made, String failure, double costOfMessage) {
+    CompiledRule withMessage(@Nullable Program made, String failure, double costOfMessage) {
         return new CompiledRule(rule, program, usesOldSelf, made, error, failure, cost, costOfMessage);
     }
 }

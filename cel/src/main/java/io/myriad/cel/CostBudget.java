@@ -7,7 +7,12 @@ public final class CostBudget {
     private static final long OF_REQUEST = 10_000_000;
     private static final long OF_MATCH_CONDITIONS = 2_500_000;
 
+    /** Steps of {@link WorkTracker} for one evaluation, and for all of a request. */
+    private static final long STEPS_OF_CALL = 100_000_000;
+    private static final long STEPS_OF_REQUEST = 500_000_000;
+
     private long left;
+    private long stepsLeft = STEPS_OF_REQUEST;
 
     private CostBudget(long left) {
         this.left = left;
@@ -23,13 +28,18 @@ public final class CostBudget {
         return new CostBudget(OF_MATCH_CONDITIONS);
     }
 
-    boolean isSpent() { return left <= 0; }
+    boolean isSpent() { return left <= 0 || stepsLeft <= 0; }
 
     long ofNextCall() {
         return Math.min(OF_CALL, left);
     }
 
-    void spend(long cost) {
+    long stepsOfNextCall() {
+        return Math.clamp(stepsLeft, 0, STEPS_OF_CALL);
+    }
+
+    void spend(long cost, long steps) {
+        stepsLeft -= steps;
         left -= cost;
     }
 

@@ -306,7 +306,7 @@ final class CostEstimate {
         return known == null ? null : known.peek();
     }
 
-    private static boolean isAccumulator(String name) {
+    static boolean isAccumulator(String name) {
         return name.equals("__result__") || name.equals("@result");
     }
 

@@ -1,6 +1,5 @@
 package io.myriad.cel;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +25,19 @@ final class CostTracker implements CelEvaluationListener {
     /** Lists of fewer elements are put together for the price of a step. */
     private static final long SMALL_LIST = 1_000;
 
+    private final Program program;
     private final long limit;
-    private @Nullable Object[] values = new Object[64];
+    private final WorkTracker work;
+    private final @Nullable Object[] values;
     private long cost;
+    /** The call that has been charged and has not returned yet. */
+    private @Nullable CelExpr pending;
 
-    CostTracker(long limit) {
+    CostTracker(Program program, long limit, WorkTracker work) {
+        this.program = program;
         this.limit = limit;
+        this.work = work;
+        this.values = new Object[program.idLimit()];
     }
 
     long cost() {
@@ -40,23 +46,36 @@ final class CostTracker implements CelEvaluationListener {
 
     @Override
     public void callback(CelExpr expression, @Nullable Object value) {
-        cost += switch (expression.getKind()) {
+        boolean charged = pending != null && pending.id() == expression.id();
+        if (pending != null && !charged) {
+            work.failed();
+        }
+        pending = null;
+        work.evaluated(expression, value);
+        charge(switch (expression.getKind()) {
             case IDENT -> 1;
             case SELECT -> expression.select().testOnly() ? 0 : 1;
             case LIST -> LIST;
             case MAP -> MAP;
             case STRUCT -> STRUCTURE;
-            case CALL -> call(expression.call(), value);
+            case CALL -> (charged ? 0 : call(expression.call())) + result(expression.call(), value);
             default -> 0;
-        };
+        });
+        values[(int) expression.id()] = value;
+        CelExpr next = program.callAfter(expression);
+        if (next != null) {
+            CelExpr.CelCall call = next.call();
+            work.calling(call, index -> argument(call, index));
+            charge(call(call));
+            pending = next;
+        }
+    }
+
+    private void charge(long more) {
+        cost += more;
         if (cost > limit) {
             throw new CostBudget.ExceededException();
         }
-        int id = (int) expression.id();
-        if (id >= values.length) {
-            values = Arrays.copyOf(values, Math.max(id + 1, 2 * values.length));
-        }
-        values[id] = value;
     }
 
     private @Nullable Object argument(CelExpr.CelCall call, int index) {
@@ -65,13 +84,22 @@ final class CostTracker implements CelEvaluationListener {
             return values[(int) call.target().get().id()];
         }
         int at = member ? index - 1 : index;
-        int id = at < call.args().size() ? (int) call.args().get(at).id() : values.length;
-        return id < values.length ? values[id] : null;
+        return at < call.args().size() ? values[(int) call.args().get(at).id()] : null;
     }
 
-    private long call(CelExpr.CelCall call, @Nullable Object result) {
+    /** The part of a call's cost that depends on its result. {@link GrowingFunctions} limits those results. */
+    private static long result(CelExpr.CelCall call, @Nullable Object result) {
         return switch (call.function()) {
-            case "_&&_", "_||_", "_?_:_" -> 0;
+            case "join" -> scaled(size(result), 2 * TRAVERSAL);
+            case "slice", "lists.range", "reverse", "flatten" -> size(result);
+            default -> 0;
+        };
+    }
+
+    /** The part of a call's cost that is charged before the call is made. */
+    private long call(CelExpr.CelCall call) {
+        return switch (call.function()) {
+            case "_&&_", "_||_", "_?_:_", "join" -> 0;
             case "check" -> AUTHORIZATION;
             case "fieldSelector", "labelSelector" -> (long) selector(Extent.of(size(argument(call, 1)))).max();
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
@@ -83,7 +111,6 @@ final class CostTracker implements CelEvaluationListener {
             case "ip", "string", "format" -> Math.max(1, scaled(size(argument(call, 0)), TRAVERSAL));
             case "startsWith", "endsWith" -> scaled(size(argument(call, 1)), TRAVERSAL);
             case "replace", "split", "ip.isCanonical" -> scaled(size(argument(call, 0)), 2 * TRAVERSAL);
-            case "join" -> scaled(size(result), 2 * TRAVERSAL);
             case "find", "findAll", "matches" -> pattern(argument(call, 0), size(argument(call, 1)));
             case "validate" ->
                 argument(call, 0) instanceof NamedFormat format
@@ -96,7 +123,7 @@ final class CostTracker implements CelEvaluationListener {
             case "_+_" -> sum(argument(call, 0), argument(call, 1));
             case "sets.contains", "sets.intersects" -> 1 + size(argument(call, 0)) * size(argument(call, 1));
             case "sets.equivalent" -> 1 + 2 * size(argument(call, 0)) * size(argument(call, 1));
-            case "slice", "lists.range", "reverse", "flatten" -> 1 + LIST + size(result);
+            case "slice", "lists.range", "reverse", "flatten" -> 1 + LIST;
             case "distinct", "sort", SortBy.FUNCTION -> {
                 long size = size(argument(call, 0));
                 yield 1 + LIST + 2 * size * size;

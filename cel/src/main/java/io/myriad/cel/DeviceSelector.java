@@ -18,7 +18,6 @@ import dev.cel.common.types.StructType;
 import dev.cel.compiler.CelCompiler;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +40,9 @@ public final class DeviceSelector {
 
     private final String error;
     private final double cost;
-    private final CelRuntime.@Nullable Program program;
+    private final @Nullable Program program;
 
-    private DeviceSelector(String error, double cost, CelRuntime.@Nullable Program program) {
+    private DeviceSelector(String error, double cost, @Nullable Program program) {
         this.error = error;
         this.cost = cost;
         this.program = program;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelIssue;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
@@ -92,9 +93,19 @@ final class Environment {
         return compiler().addFunctionDeclarations(PatchFunctions.declarations());
     }
 
+    /** Parses an expression and checks its types. */
+    static CelAbstractSyntaxTree checkTypes(CelCompiler compiler, String expression) throws CelValidationException {
+        CelAbstractSyntaxTree parsed = compiler.parse(expression).getAst();
+        if (TypeSize.isTooLarge(parsed.getExpr())) {
+            throw new CelValidationException(parsed.getSource(), List.of(CelIssue.formatError(1, 0,
+                    "expression is too complex: a type has more than " + TypeSize.MAX_PARTS + " parts")));
+        }
+        return compiler.check(parsed).getAst();
+    }
+
     /** Parses an expression and checks its types and literals. */
     static CelAbstractSyntaxTree check(CelCompiler compiler, String expression) throws CelValidationException {
-        CelAbstractSyntaxTree tree = compiler.compile(expression).getAst();
+        CelAbstractSyntaxTree tree = checkTypes(compiler, expression);
         CelValidationResult literals = CelValidatorFactory.standardCelValidatorBuilder(compiler, RUNTIME)
                 .addAstValidators(List.of(DurationLiteralValidator.INSTANCE, TimestampLiteralValidator.INSTANCE,
                         HomogeneousLiteralValidator.newInstance("format"),
@@ -103,13 +114,13 @@ final class Environment {
         return literals.getAst();
     }
 
-    static CelRuntime.Program program(CelAbstractSyntaxTree tree) throws CelEvaluationException {
-        return RUNTIME.createProgram(tree);
+    static Program program(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+        return new Program(RUNTIME, tree);
     }
 
     /** For an expression that makes a patch. */
-    static CelRuntime.Program programOfPatch(CelAbstractSyntaxTree tree) throws CelEvaluationException {
-        return RUNTIME_OF_PATCHES.createProgram(tree);
+    static Program programOfPatch(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+        return new Program(RUNTIME_OF_PATCHES, tree);
     }
 
     /**
@@ -117,12 +128,15 @@ final class Environment {
      *
      * @throws CostBudget.ExceededException when it costs more than one evaluation may, or than is left
      */
-    static Object evaluate(CelRuntime.Program program, Map<String, Object> variables, CostBudget budget)
+    static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget)
             throws CelEvaluationException {
         long limit = budget.ofNextCall();
-        CostTracker tracker = new CostTracker(limit);
+        WorkTracker work = new WorkTracker(budget.stepsOfNextCall());
+        CostTracker tracker = new CostTracker(program, limit, work);
         try {
-            Object result = program.trace(variables, tracker);
+            Object result = ScopedValue.where(WorkTracker.CURRENT, work)
+                    .call(() -> program.executable().trace(variables, tracker));
+            work.traverse(result, 1);
             if (tracker.cost() > limit) { // "or" and "and" go on after a failure of one side
                 throw new CostBudget.ExceededException();
             }
@@ -135,7 +149,7 @@ final class Environment {
             }
             throw failure;
         } finally {
-            budget.spend(tracker.cost());
+            budget.spend(tracker.cost(), work.steps());
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelRuntime;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -120,7 +119,7 @@ final class Evaluation {
         String described = compiled.rule().message().isEmpty()
                 ? compiled.rule().expression()
                 : compiled.rule().message();
-        CelRuntime.Program program = compiled.program();
+        Program program = compiled.program();
         if (program == null) {
             add(path, schema.type(), "rule compile error: " + compiled.error());
             return;
@@ -165,7 +164,7 @@ final class Evaluation {
     }
 
     private String message(CompiledRule compiled, Map<String, Object> variables) {
-        CelRuntime.Program program = compiled.message();
+        Program program = compiled.message();
         if (program != null) {
             try {
                 Object made = Environment.evaluate(program, variables, budget);

@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
@@ -145,8 +143,8 @@ final class KubernetesFunctions {
 
     private static Matcher matcher(Object[] arguments) throws CelEvaluationException {
         try {
-            return Pattern.compile((String) arguments[1]).matcher((String) arguments[0]);
-        } catch (PatternSyntaxException malformed) {
+            return WorkTracker.CURRENT.get().matcher((String) arguments[1], (String) arguments[0]);
+        } catch (IllegalArgumentException malformed) {
             throw FunctionTable.failure("Illegal regex: " + malformed.getMessage());
         }
     }
@@ -155,6 +153,7 @@ final class KubernetesFunctions {
         List<String> found = new ArrayList<>();
         Matcher matcher = matcher(arguments);
         while (found.size() < limit && matcher.find()) {
+            WorkTracker.CURRENT.get().spend(WorkTracker.STEPS_PER_SUBSTRING);
             found.add(matcher.group());
         }
         return found;

@@ -22,7 +22,7 @@ final class StandardFunctions {
     /** All functions but those in {@link #replacements}. */
     static CelStandardFunctions unchanged() {
         return CelStandardFunctions.newBuilder().filterFunctions((function, overload) -> switch (function) {
-            case EQUALS, NOT_EQUALS -> false;
+            case EQUALS, NOT_EQUALS, MATCHES -> false;
             case ADD -> overload != AddOverload.ADD_LIST;
             case IN -> overload != InOverload.IN_MAP;
             case STRING -> overload != StringOverload.DOUBLE_TO_STRING && overload != StringOverload.TIMESTAMP_TO_STRING
@@ -37,12 +37,22 @@ final class StandardFunctions {
                 CelFunctionBinding.from("equals", Object.class, Object.class, AssociativeList::equal),
                 CelFunctionBinding.from("not_equals", Object.class, Object.class,
                         (one, other) -> !AssociativeList.equal(one, other)),
+                CelFunctionBinding.from("matches", String.class, String.class, StandardFunctions::matches),
+                CelFunctionBinding.from("matches_string", String.class, String.class, StandardFunctions::matches),
                 CelFunctionBinding.from("in_map", Object.class, Map.class, AssociativeList::has),
                 CelFunctionBinding.from("add_list", List.class, List.class, AssociativeList::sum),
                 CelFunctionBinding.from("double_to_string", Double.class, ValueTexts::of),
                 CelFunctionBinding.from("timestamp_to_string", Instant.class, ValueTexts::of),
                 CelFunctionBinding.from("duration_to_string", Duration.class, ValueTexts::of),
                 CelFunctionBinding.from("string_to_duration", String.class, StandardFunctions::duration));
+    }
+
+    private static boolean matches(String text, String pattern) throws CelEvaluationException {
+        try {
+            return WorkTracker.CURRENT.get().matcher(pattern, text).find();
+        } catch (IllegalArgumentException malformed) {
+            throw FunctionTable.failure(String.valueOf(malformed.getMessage()));
+        }
     }
 
     private static Duration duration(String text) throws CelEvaluationException {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.regex.RegexSession;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -23,6 +23,8 @@ import io.myriad.api.value.JsonValues;
  */
 public final class ValueRules {
     private static final String WHERE = " in body ";
+    /** The steps of {@link io.myriad.api.regex.Regex} that validating one object may take. */
+    private static final long MAX_PATTERN_STEPS = 300_000_000;
 
     private final JsonNode schema;
     private final Set<String> types;
@@ -34,7 +36,7 @@ public final class ValueRules {
     private final boolean closed;
     private final List<String> required;
     private final List<JsonNode> permitted = new ArrayList<>();
-    private final @Nullable Pattern pattern;
+    private final String pattern;
     private final List<ValueRules> allOf;
     private final List<ValueRules> anyOf;
     private final List<ValueRules> oneOf;
@@ -57,14 +59,14 @@ public final class ValueRules {
         this.closed = additionalProperties.isBoolean() && !additionalProperties.booleanValue();
         this.required = Structural.strings(schema.path("required"));
         schema.path("enum").forEach(permitted::add);
-        this.pattern = pattern(schema.path("pattern").stringValue(""));
+        this.pattern = schema.path("pattern").stringValue("");
         this.allOf = all(schema.path("allOf"));
         this.anyOf = all(schema.path("anyOf"));
         this.oneOf = all(schema.path("oneOf"));
         this.not = below(schema.path("not"));
     }
 
-    /** Compiles a schema. A pattern that is malformed is left out: definitions are validated before. */
+    /** Compiles a schema. Its patterns are compiled when they are used; one that is invalid matches nothing. */
     public static ValueRules of(JsonNode schema) {
         return new ValueRules(schema);
     }
@@ -77,14 +79,6 @@ public final class ValueRules {
         List<ValueRules> rules = new ArrayList<>(schemas.size());
         schemas.forEach(one -> rules.add(new ValueRules(one)));
         return List.copyOf(rules);
-    }
-
-    private static @Nullable Pattern pattern(String text) {
-        try {
-            return text.isEmpty() ? null : Pattern.compile(text);
-        } catch (PatternSyntaxException malformed) {
-            return null;
-        }
     }
 
     /** The rules of a field, or null where there are none. */
@@ -100,24 +94,51 @@ public final class ValueRules {
 
     /** What is wrong with a value whose path errors begin with; empty for the whole object. */
     public List<FieldError> check(JsonNode value, String path) {
-        return findings(value, path).errors;
+        return errors(value, path, null);
     }
 
     /** As {@link #check(JsonNode, String)}, without the errors in what has not changed. */
     List<FieldError> check(JsonNode value, String path, Supplier<Correlated> change) {
         List<FieldError> errors = check(value, path);
-        if (errors.isEmpty()) {
-            return errors;
+        return errors.isEmpty() ? errors : errors(value, path, change.get());
+    }
+
+    private List<FieldError> errors(JsonNode value, String path, @Nullable Correlated change) {
+        Findings findings = new Findings(new RegexSession(new PatternBudget()));
+        try {
+            check(value, path, change, findings);
+            return findings.errors;
+        } catch (PatternBudget.ExceededException tooMuch) {
+            return List.of(FieldError.forbidden(place(path),
+                    "matching the patterns of the schema exceeds the work limit; use shorter values"));
         }
-        Findings findings = new Findings();
-        check(value, path, change.get(), findings);
-        return findings.errors;
+    }
+
+    private static final class PatternBudget implements LongConsumer {
+        private static final class ExceededException extends RuntimeException {
+            private static final long serialVersionUID = 1;
+        }
+
+        private long left = MAX_PATTERN_STEPS;
+
+        @Override
+        public void accept(long steps) {
+            left -= steps;
+            if (left < 0) {
+                throw new ExceededException();
+            }
+        }
     }
 
     /** Errors, and how many checks went well: of several alternatives the one that fits best is reported. */
     private static final class Findings {
         private final List<FieldError> errors = new ArrayList<>();
+        private final RegexSession patterns;
         private int matches;
+
+        Findings(RegexSession patterns) {
+            this.patterns = patterns;
+        }
 
         void merge(Findings other) {
             errors.addAll(other.errors);
@@ -125,8 +146,8 @@ public final class ValueRules {
         }
     }
 
-    private Findings findings(JsonNode value, String path) {
-        Findings findings = new Findings();
+    private Findings findings(JsonNode value, String path, Findings outer) {
+        Findings findings = new Findings(outer.patterns);
         check(value, path, null, findings);
         return findings;
     }
@@ -211,21 +232,30 @@ public final class ValueRules {
     private void checkText(String text, String path, Findings into) {
         int length = text.codePointCount(0, text.length());
         JsonNode max = schema.get("maxLength");
+        JsonNode min = schema.get("minLength");
         if (max != null && length > max.longValue(Long.MAX_VALUE)) {
             into.errors.add(FieldError.tooLong(place(path), max.intValue(0)));
-        }
-        JsonNode min = schema.get("minLength");
-        if (min != null && length < min.longValue(0)) {
+        } else if (min != null && length < min.longValue(0)) {
             invalid(path, text, "should be at least " + min.longValue(0) + " chars long", into);
-        }
-        if (pattern != null && !pattern.matcher(text).find()) {
-            invalid(path, text, "should match '" + pattern.pattern() + "'", into);
+        } else if (!pattern.isEmpty()) {
+            checkPattern(text, path, into);
         }
         if (!format.isEmpty() && !Formats.matches(format, text)) {
             into.errors.add(FieldError.typeInvalid(place(path), text,
                     path + WHERE + "must be of type " + format + ": \"" + text + "\""));
         }
         into.matches++;
+    }
+
+    private void checkPattern(String text, String path, Findings into) {
+        try {
+            if (!into.patterns.matcher(pattern, text).find()) {
+                invalid(path, text, "should match '" + pattern + "'", into);
+            }
+        } catch (IllegalArgumentException malformed) {
+            invalid(path, text, "should match '" + pattern + ", but pattern is invalid: " + malformed.getMessage()
+                    + "'", into);
+        }
     }
 
     private void checkNumber(JsonNode value, String path, Findings into) {
@@ -321,7 +351,7 @@ public final class ValueRules {
         if (!anyOf.isEmpty()) {
             Findings best = null;
             for (ValueRules alternative : anyOf) {
-                Findings found = alternative.findings(value, path);
+                Findings found = alternative.findings(value, path, into);
                 if (found.errors.isEmpty()) {
                     best = found;
                     break;
@@ -338,14 +368,14 @@ public final class ValueRules {
         }
         int valid = 0;
         for (ValueRules part : allOf) {
-            Findings found = part.findings(value, path);
+            Findings found = part.findings(value, path, into);
             valid += found.errors.isEmpty() ? 1 : 0;
             into.merge(found);
         }
         if (valid < allOf.size()) {
             combined(path, "must validate all the schemas (allOf)" + (valid == 0 ? ". None validated" : ""), into);
         }
-        if (not != null && not.findings(value, path).errors.isEmpty()) {
+        if (not != null && not.findings(value, path, into).errors.isEmpty()) {
             combined(path, "must not validate the schema (not)", into);
         }
         into.matches++;
@@ -355,7 +385,7 @@ public final class ValueRules {
         Findings best = null;
         int valid = 0;
         for (ValueRules alternative : oneOf) {
-            Findings found = alternative.findings(value, path);
+            Findings found = alternative.findings(value, path, into);
             if (found.errors.isEmpty()) {
                 valid++;
             } else {

@@ -127,4 +127,23 @@ class CustomSchemaTest {
                     Shape.Structure.class, free -> assertThat(free.type().open()).isTrue());
         });
     }
+
+    private static List<FieldError> errorsOfPattern(String pattern, String value) {
+        ObjectNode schema = json("{\"type\": \"object\"}");
+        schema.putObject("properties").putObject("text").put("type", "string").put("pattern", pattern);
+        return CustomSchema.compile("example.v1.Thing", schema, false).check(json("{}").put("text", value));
+    }
+
+    @Test
+    void aStoredPatternBeyondTheLimitsRejectsOnlyItsField() {
+        assertThat(errorsOfPattern("((a{1000}){1000}){1000}", "a")).singleElement().asString()
+                .contains("text", "pattern is invalid", "invalid repeat count");
+    }
+
+    @Test
+    void matchingIsBounded() {
+        assertThat(errorsOfPattern("^[a-z0-9+/]*={0,2}$", "a".repeat(1_000_000))).isEmpty();
+        assertThat(errorsOfPattern("(?:b{1000})?".repeat(50) + "[cd]", "a".repeat(1_000_000))).singleElement()
+                .asString().contains("work limit");
+    }
 }

@@ -6,12 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.regex.Regex;
 
 /**
  * Checks that a schema is structural: every field has a type, and {@code allOf}, {@code anyOf}, {@code oneOf} and
@@ -153,8 +152,8 @@ final class StructureRules {
         String pattern = Schemas.text(schema, "pattern");
         if (!pattern.isEmpty()) {
             try {
-                Pattern.compile(pattern);
-            } catch (PatternSyntaxException malformed) {
+                Regex.compile(pattern);
+            } catch (IllegalArgumentException malformed) {
                 errors.add(FieldError.invalid(path + ".pattern", pattern,
                         "must be a valid regular expression, but isn't: " + malformed.getMessage()));
             }

@@ -82,7 +82,7 @@ final class DeviceKinds {
     static Strategy claimTemplate() {
         return DeclaredStrategy.plain().defaults(template -> claimDefaults(template.path("spec").path("spec")))
                 .drops(template -> dropClaimFeatures(template.path("spec").path("spec")))
-                .rules(check -> {
+                .createRules(check -> {
                     MetadataRules.claimTemplate(check.at("spec").at("metadata"));
                     DeviceClaimValidation.validate(check.at("spec").at("spec"));
                 })
