@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.ApiserverOptions.AuthorizationMode;
 import io.myriad.apiserver.ApiserverOptions.EndpointReconciler;
 import io.myriad.apiserver.allocation.AddressRange;
-import io.myriad.apiserver.http.KubeletClientConfig;
+import io.myriad.apiserver.proxy.KubeletClientConfig;
 import io.myriad.flags.FlagTable;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.audit.AuditOptions;
-import io.myriad.apiserver.http.KubeletClientConfig;
 import io.myriad.apiserver.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.proxy.KubeletClientConfig;
 import io.myriad.management.ServiceOptions;
 
 /**

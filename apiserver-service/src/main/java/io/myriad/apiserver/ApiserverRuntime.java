@@ -52,8 +52,8 @@ import io.myriad.apiserver.balance.ConnectionBalance;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.bootstrap.ServerEndpoints;
 import io.myriad.apiserver.cache.Storages;
-import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.client.TlsContexts;
 import io.myriad.apiserver.custom.ConversionWebhook;
 import io.myriad.apiserver.custom.CustomResources;
 import io.myriad.apiserver.custom.DefinitionHooks;
@@ -67,6 +67,7 @@ import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.openapi.ApiDocuments;
+import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.registry.BuiltinCatalog;
 import io.myriad.apiserver.registry.CatalogLookup;
 import io.myriad.apiserver.registry.CatalogObjects;
@@ -112,6 +113,7 @@ final class ApiserverRuntime implements Service {
     private final RunningParts parts = new RunningParts();
     /** What tells others of this server, and ends before it serves no more. */
     private final RunningParts announcements = new RunningParts();
+    private final BackendClient backends = parts.add(new BackendClient());
     private final Patience patience;
     private final AtomicBoolean rbacStarted = new AtomicBoolean();
     private final AtomicBoolean customResourcesStarted = new AtomicBoolean();
@@ -170,7 +172,7 @@ final class ApiserverRuntime implements Service {
         WebhookClient webhooks = new WebhookClient(addresses);
         webhooks.bindTo(metrics);
         FeatureGates.show(metrics);
-        this.extensionServers = new ExtensionServers(addresses, new HttpsClients(proxyCredential()));
+        this.extensionServers = new ExtensionServers(addresses, new TlsContexts(proxyCredential()), backends);
         this.aggregator = aggregator();
         this.admission = parts.add(AdmissionPlugins.chain(pluginChoice(), lookup,
                 this::admissionSource, new CatalogObjects(() -> required(made).state()), random, rbac, authorizer,
@@ -306,7 +308,7 @@ final class ApiserverRuntime implements Service {
                         ? known
                         : new ApiDocuments(schema, catalog, Schema.VERSION)),
                 readiness.checks(storeProbe::answers, stores.keyPlugins()),
-                storeProbe::answers, metrics, metricsText, options.kubelets(),
+                storeProbe::answers, metrics, metricsText, backends, options.kubelets(),
                 aggregator == null ? () -> Extensions.NONE : aggregator, extensionServers);
         ApiServer.Settings settings = new ApiServer.Settings(
                 new InetSocketAddress(serving.bindAddress(), serving.securePort()), certificates.serving(),

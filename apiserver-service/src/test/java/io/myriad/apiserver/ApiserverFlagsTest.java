@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.apiserver.audit.AuditOptions;
-import io.myriad.apiserver.http.KubeletClientConfig;
+import io.myriad.apiserver.proxy.KubeletClientConfig;
 import io.myriad.testing.PinnedFlags;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -23,7 +23,9 @@ class ArchitectureTest {
                     "io.myriad.apiserver.admission..", "io.myriad.apiserver.http..", "java.net.http..");
 
     @ArchTest
-    static final ArchRule ONLY_HTTP_KNOWS_NETTY_HTTP = noClasses().that()
-            .resideOutsideOfPackage("io.myriad.apiserver.http..").should().dependOnClassesThat()
+    static final ArchRule ONLY_SERVER_AND_PROXY_KNOW_NETTY_HTTP = noClasses().that()
+            .resideOutsideOfPackages("io.myriad.apiserver.http..", "io.myriad.apiserver.proxy..",
+                    "io.myriad.apiserver.aggregation..")
+            .should().dependOnClassesThat()
             .resideInAPackage("io.netty.handler.codec.http..");
 }

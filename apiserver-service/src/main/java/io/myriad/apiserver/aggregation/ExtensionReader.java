@@ -1,8 +1,6 @@
 package io.myriad.apiserver.aggregation;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.proxy.BackendRequest;
+import io.myriad.apiserver.proxy.BackendResponse;
+import io.myriad.apiserver.proxy.Exchange;
+import io.myriad.apiserver.proxy.RequestTarget;
+import io.myriad.apiserver.proxy.Route;
 
 /** Reads what extension servers say of their APIs: discovery and OpenAPI documents. Thread-safe; calls block. */
 public final class ExtensionReader {
@@ -45,26 +48,33 @@ public final class ExtensionReader {
     /** As {@link #read}, or null when the document still has the ETag {@code known}. */
     public @Nullable Document readUnless(ExtensionApi api, String path, String known)
             throws IOException, InterruptedException {
-        Map<String, String> headers = known.isEmpty()
-                ? Map.of("Accept", "application/json")
-                : Map.of("Accept", "application/json", "If-None-Match", known);
-        HttpResponse<InputStream> response = servers.send(api, READER,
-                new ExtensionServers.Request("GET", path, headers.entrySet(), new byte[0], TIMEOUT));
-        try (InputStream body = response.body()) {
-            byte[] content = body.readNBytes(MAX_BYTES + 1);
-            if (response.statusCode() == 304 && !known.isEmpty()) {
+        Route route = servers.route(api, READER, RequestTarget.parse(path));
+        route.headers().set("Accept", "application/json");
+        if (!known.isEmpty()) {
+            route.headers().set("If-None-Match", known);
+        }
+        try (Exchange exchange = servers.client().exchange(route.backend())) {
+            BackendResponse response = exchange
+                    .send(new BackendRequest("GET", route.target(), route.headers()).withReadTimeout(TIMEOUT));
+            byte[] content = response.body().readNBytes(MAX_BYTES + 1);
+            if (response.status() == 304 && !known.isEmpty()) {
                 return null;
             }
-            if (response.statusCode() < 200 || response.statusCode() >= 300) {
-                throw new IOException("bad status from " + path + ": " + response.statusCode());
+            if (response.status() / 100 != 2) {
+                throw new IOException("bad status from " + path + ": " + response.status());
             }
             if (content.length > MAX_BYTES) {
                 throw new IOException("answer from " + path + " is longer than " + (MAX_BYTES >> 20) + " MiB");
             }
-            return new Document(JsonMapper.shared().readTree(content),
-                    response.headers().firstValue("ETag").orElse(""));
+            return new Document(JsonMapper.shared().readTree(content), response.headers().get("ETag", ""));
         } catch (JacksonException malformed) {
             throw new IOException("invalid JSON from " + path, malformed);
+        } catch (IOException failure) {
+            // An interrupt closes the socket of a virtual thread.
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw failure;
         }
     }
 }

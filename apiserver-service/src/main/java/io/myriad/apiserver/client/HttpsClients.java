@@ -3,26 +3,23 @@ package io.myriad.apiserver.client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManager;
-
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps one HTTP client per server name and certificate authorities, so that connections are reused. Thread-safe. */
 public final class HttpsClients {
@@ -39,18 +36,11 @@ public final class HttpsClients {
      */
     public record Server(String host, String authorities, boolean verified) {}
 
-    private final @Nullable KeyManager credential;
     private final Consumer<X509Certificate[]> seen;
     private final ConcurrentHashMap<Server, HttpClient> clients = new ConcurrentHashMap<>();
 
-    /** @param credential the client certificate, or null */
-    public HttpsClients(@Nullable KeyManager credential) {
-        this(credential, chain -> {});
-    }
-
     /** @param seen takes the certificates that servers show */
-    public HttpsClients(@Nullable KeyManager credential, Consumer<X509Certificate[]> seen) {
-        this.credential = credential;
+    public HttpsClients(Consumer<X509Certificate[]> seen) {
         this.seen = seen;
     }
 
@@ -69,25 +59,18 @@ public final class HttpsClients {
     }
 
     private HttpClient make(Server server) throws IOException {
+        SSLContext context = TlsContexts.create(server, null, seen);
+        SSLParameters parameters = context.getDefaultSSLParameters();
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(credential == null ? null : new KeyManager[]{credential}, trust(server), null);
-            SSLParameters parameters = context.getDefaultSSLParameters();
             if (server.host.matches("[a-zA-Z0-9]([-a-zA-Z0-9.]*[a-zA-Z])?")) {
                 parameters.setServerNames(List.of(new SNIHostName(server.host)));
             }
-            return HttpClient.newBuilder().sslContext(context).sslParameters(parameters)
-                    .proxy(HttpClient.Builder.NO_PROXY).version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
-        } catch (GeneralSecurityException | IllegalArgumentException unusable) {
-            throw new IOException("invalid certificates: " + unusable.getMessage(), unusable);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException("invalid server name " + server.host, invalid);
         }
-    }
-
-    private TrustManager[] trust(Server server) throws GeneralSecurityException {
-        return server.verified
-                ? new TrustManager[]{ServerNameTrustManager.of(server.authorities, server.host, seen)}
-                : InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
+        return HttpClient.newBuilder().sslContext(context).sslParameters(parameters)
+                .proxy(HttpClient.Builder.NO_PROXY).version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
     }
 
     /** The URL with an address in place of its name. */
@@ -107,10 +90,14 @@ public final class HttpsClients {
         }
         return switch (cause) {
             case UnresolvedAddressException unknown -> "no such host";
+            case UnknownHostException unknown -> "no such host";
+            case SocketTimeoutException late -> "context deadline exceeded";
             case HttpTimeoutException late -> "context deadline exceeded";
             case TimeoutException late -> "context deadline exceeded";
             case ClosedChannelException refused -> "connection refused";
-            case ConnectException refused -> refused.getMessage() == null ? "connection refused" : refused.getMessage();
+            case ConnectException refused -> refused.getMessage() == null
+                    ? "connection refused"
+                    : refused.getMessage().toLowerCase(Locale.ROOT);
             default -> cause.getMessage() == null ? cause.toString() : cause.getMessage();
         };
     }

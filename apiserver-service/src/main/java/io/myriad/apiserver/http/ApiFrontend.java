@@ -18,7 +18,6 @@ import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.Impersonation;
-import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.metrics.LogMarkers;
 
 /**
@@ -39,10 +38,11 @@ public final class ApiFrontend implements CallHandler {
      * @param certificates verifies client certificates for it
      * @param frontProxy the proxy that names users in headers, or null
      * @param impersonation lets users act as others
+     * @param credentials removes the headers that these have read
      * @param authorizer decides what they may do
      */
     record Guards(Authenticator authenticator, ClientCertificates certificates, @Nullable FrontProxy frontProxy,
-            Impersonation impersonation, Authorizer authorizer) {}
+            Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
 
     private final Guards guards;
     private final RequestLimits limits;
@@ -120,6 +120,7 @@ public final class ApiFrontend implements CallHandler {
             return;
         }
         try (RequestDeadlines.Running running = deadlines.begin(call.query().text("timeout"))) {
+            call.deadline(running);
             try {
                 serve(call, info);
             } catch (RuntimeException failure) {
@@ -153,6 +154,7 @@ public final class ApiFrontend implements CallHandler {
 
     private void serve(HttpCall call, RequestInfo info) {
         User user = actor(call, info, audited(call, info));
+        guards.credentials().remove(call.headers());
         Authorizer.Attributes attributes = info.attributes(user);
         if (!limits.admit(call, info, attributes)) {
             metrics.terminated(call, info, 429);
@@ -175,10 +177,7 @@ public final class ApiFrontend implements CallHandler {
                 bodies.give(memory);
             }
         } finally {
-            Flow.Seats seats = call.takeSeats();
-            if (seats != null) {
-                seats.close();
-            }
+            call.releaseSeats();
         }
     }
 

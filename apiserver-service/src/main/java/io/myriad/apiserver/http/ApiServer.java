@@ -39,6 +39,10 @@ import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.openapi.CombinedDocument;
+import io.myriad.apiserver.proxy.BackendClient;
+import io.myriad.apiserver.proxy.KubeletClientConfig;
+import io.myriad.apiserver.proxy.Kubelets;
+import io.myriad.apiserver.proxy.PodRoutes;
 import io.myriad.apiserver.registry.Registry;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
@@ -117,15 +121,17 @@ public final class ApiServer implements AutoCloseable {
      * @param storeAnswers whether the store can be read
      * @param metrics where requests are counted
      * @param metricsText what {@code /metrics} shows
-     * @param kubelets how logs are asked for
+     * @param backends the client of the proxy
+     * @param kubelets how to connect to kubelets
      * @param extensions the APIs that other servers serve
-     * @param extensionServers passes requests on to them
+     * @param extensionServers finds the routes to them
      */
     public record Content(Schema schema, ResourceCatalog catalog, Registry registry, ObjectLookup lookup,
             PrinterColumns tables, Reviews reviews, @Nullable TokenRequests tokens, @Nullable Issuer issuer,
             Supplier<ApiDocuments> openApi,
             HealthChecks health, BooleanSupplier storeAnswers, MeterRegistry metrics, Supplier<String> metricsText,
-            KubeletClientConfig kubelets, Supplier<Extensions> extensions, ExtensionServers extensionServers) {}
+            BackendClient backends, KubeletClientConfig kubelets, Supplier<Extensions> extensions,
+            ExtensionServers extensionServers) {}
 
     /**
      * Who issues service account tokens.
@@ -177,11 +183,15 @@ public final class ApiServer implements AutoCloseable {
                 content.catalog(),
                 content.health(), results, content.schema(), settings.serverAddress(), version(),
                 content.metricsText(), others, settings.flags());
-        Subresources subresources = new Subresources(content, access.authorizer(), results);
+        ReverseProxy backends = new ReverseProxy(content.backends());
+        Kubelets kubelets = new Kubelets(content.lookup(), content.kubelets());
+        Subresources subresources = new Subresources(content, access.authorizer(), results,
+                new PodStreams(content.lookup(), backends, kubelets),
+                new ProxyEndpoint(backends, kubelets, new PodRoutes(content.lookup(), kubelets, random)));
         Router router = new Router(content.catalog(), resources, subresources,
                 new VirtualResources(content.catalog()::state, new ReviewEndpoint(content.reviews(), results),
                         subresources, new ComponentStatuses(content.storeAnswers(), results)),
-                paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(),
+                paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(), backends,
                         new SimulatedMetrics(content.lookup(), clock)));
         Proxy proxy = access.proxy();
         FrontProxy frontProxy = proxy == null
@@ -190,7 +200,7 @@ public final class ApiServer implements AutoCloseable {
                         proxy.userHeaders(), proxy.uidHeaders(), proxy.groupHeaders(), proxy.extraPrefixes());
         ApiFrontend.Guards guards = new ApiFrontend.Guards(access.authenticator(),
                 new ClientCertificates(access.clientAuthorities(), clock), frontProxy, access.impersonation(),
-                access.authorizer());
+                new CredentialHeaders(proxy), access.authorizer());
         long waitingBytes = HeapShare.API_REQUESTS.bytes() / WAITING_BODIES_PART;
         Duration patience = settings.requestTimeout().dividedBy(WAITING_PART);
         RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),

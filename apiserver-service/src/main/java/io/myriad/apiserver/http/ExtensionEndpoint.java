@@ -1,8 +1,6 @@
 package io.myriad.apiserver.http;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -11,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.ExtensionServers;
@@ -18,6 +17,8 @@ import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.aggregation.SimulatedMetrics;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.proxy.RequestTarget;
+import io.myriad.apiserver.proxy.Route;
 
 /** Serves what other servers serve, by passing requests on to them. */
 final class ExtensionEndpoint {
@@ -25,11 +26,14 @@ final class ExtensionEndpoint {
 
     private final Supplier<Extensions> extensions;
     private final ExtensionServers servers;
+    private final ReverseProxy proxy;
     private final SimulatedMetrics metrics;
 
-    ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, SimulatedMetrics metrics) {
+    ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, ReverseProxy proxy,
+            SimulatedMetrics metrics) {
         this.extensions = extensions;
         this.servers = servers;
+        this.proxy = proxy;
         this.metrics = metrics;
     }
 
@@ -46,7 +50,7 @@ final class ExtensionEndpoint {
             PlainText.respond(call, 503, "service unavailable\n", true);
             return true;
         }
-        pass(call, extension, user);
+        forward(call, info, extension, user);
         return true;
     }
 
@@ -74,28 +78,34 @@ final class ExtensionEndpoint {
         return true;
     }
 
-    private void pass(HttpCall call, Extension extension, User user) {
+    private void forward(HttpCall call, RequestInfo info, Extension extension, User user) {
+        Route route;
         try {
-            HttpResponse<InputStream> response = servers.send(extension.api(), user,
-                    new ExtensionServers.Request(call.method(), call.target(), call.headers(), call.body(), null));
-            if (response.statusCode() >= 300 && response.statusCode() < 400
-                    && response.headers().firstValue("Location").isPresent()) {
-                response.body().close();
+            route = servers.route(extension.api(), user, RequestTarget.parse(call.target()));
+        } catch (IOException failure) {
+            unreachable(call, HttpsClients.reason(failure));
+            return;
+        }
+        route.headers().set("Audit-Id", call.responseHeaders().getAll("Audit-Id"));
+        if (info.isLongRunning()) {
+            // The extension server limits its own watches. Here they would keep their seats until they end.
+            call.releaseSeats();
+        }
+        proxy.forward(call, route, (response, exchange) -> {
+            if (response.status() / 100 == 3 && response.headers().contains("Location")) {
                 PlainText.respond(call, 502, "the backend attempted to redirect this request, which is not permitted\n",
                         true);
-                return;
+            } else {
+                ProxiedResponse.send(response, exchange, call);
             }
-            ProxiedResponse.send(response, call);
-        } catch (IOException failure) {
-            if (call.answered()) {
-                return;
-            }
-            PlainText.respond(call, 503, "error trying to reach service: " + HttpsClients.reason(failure) + "\n", true);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            if (!call.answered()) {
-                PlainText.respond(call, 503, "service unavailable\n", true);
-            }
+        }, reason -> unreachable(call, reason));
+    }
+
+    private static void unreachable(HttpCall call, String reason) {
+        if (Thread.currentThread().isInterrupted()) {
+            // The request's deadline has passed, which the filter chain reports.
+            throw new StatusException(Status.of(StatusReason.SERVICE_UNAVAILABLE, "service unavailable"));
         }
+        PlainText.respond(call, 503, "error trying to reach service: " + reason + "\n", true);
     }
 }

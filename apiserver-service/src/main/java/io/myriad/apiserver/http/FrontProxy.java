@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.Url;
 import io.myriad.apiserver.authentication.CertificateSubject;
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.proxy.HeaderValues;
 
 /**
  * Authenticates users by the headers of an authenticating proxy ({@code --requestheader-*}), accepted only over
@@ -45,7 +46,7 @@ final class FrontProxy {
         }
         List<String> groups = new ArrayList<>();
         for (String header : groupHeaders) {
-            groups.addAll(call.headers().getAll(header));
+            groups.addAll(all(call, header));
         }
         if (!groups.contains("system:authenticated")) {
             groups.add("system:authenticated");
@@ -71,10 +72,15 @@ final class FrontProxy {
         for (String header : headers) {
             String value = call.header(header);
             if (!value.isEmpty()) {
-                return value;
+                return HeaderValues.decode(value);
             }
         }
         return "";
+    }
+
+    /** The texts in all headers of a name. */
+    static List<String> all(HttpCall call, String header) {
+        return call.headers().getAll(header).stream().map(HeaderValues::decode).toList();
     }
 
     /** What headers with one of these prefixes, in lower case, say of a user. */
@@ -86,7 +92,7 @@ final class FrontProxy {
                 if (name.startsWith(prefix)) {
                     String key = Url.unescape(name.substring(prefix.length()), false);
                     extra.computeIfAbsent(key == null ? name.substring(prefix.length()) : key,
-                            any -> new ArrayList<>(1)).add(header.getValue());
+                            any -> new ArrayList<>(1)).add(HeaderValues.decode(header.getValue()));
                 }
             }
         }

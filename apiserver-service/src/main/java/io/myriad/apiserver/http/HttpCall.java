@@ -13,7 +13,7 @@ import io.myriad.apiserver.flowcontrol.Flow;
 
 /**
  * A request with its complete body, and its response, which is sent once, with {@link #respond} or {@link #stream}.
- * The request is immutable. Headers set in {@link #responseHeaders} before the response begins are sent with it.
+ * Headers set in {@link #responseHeaders} before the response begins are sent with it.
  */
 public final class HttpCall {
     private final String method;
@@ -32,6 +32,8 @@ public final class HttpCall {
     private volatile int status;
     private volatile long sentBytes;
     private Flow.@Nullable Seats seats;
+    private RequestDeadlines.@Nullable Running deadline;
+    private @Nullable ClientInput upload;
 
     HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
@@ -64,7 +66,7 @@ public final class HttpCall {
         return query;
     }
 
-    /** The request's headers. */
+    /** The request's headers; after authentication, without {@linkplain CredentialHeaders credentials}. */
     public HttpHeaders headers() {
         return headers;
     }
@@ -78,6 +80,22 @@ public final class HttpCall {
     /** The whole body. Nobody changes the array. */
     public byte[] body() {
         return body;
+    }
+
+    /** The body of a request to a {@code proxy} subresource, which arrives while it is forwarded; otherwise null. */
+    @Nullable
+    ClientInput upload() {
+        return upload;
+    }
+
+    /** Sets the streamed body, before the call is dispatched. */
+    void upload(@Nullable ClientInput input) {
+        upload = input;
+    }
+
+    /** Runs an action on the event loop if the client leaves before the response has begun. */
+    void onAbandoned(Runnable action) {
+        responseWriter.onAbandoned(action);
     }
 
     /** The client's certificate chain as presented, leaf first; not verified yet. */
@@ -133,6 +151,27 @@ public final class HttpCall {
         Flow.Seats taken = seats;
         seats = null;
         return taken;
+    }
+
+    /** Gives back the seats of the request, unless that has happened or somebody has taken them over. */
+    void releaseSeats() {
+        Flow.Seats taken = takeSeats();
+        if (taken != null) {
+            taken.close();
+        }
+    }
+
+    /** Sets the deadline that the call runs under. */
+    void deadline(RequestDeadlines.Running running) {
+        deadline = running;
+    }
+
+    /** Ends the deadline and gives back the seats of a call that turns out to be long-running. */
+    void becomeLongRunning() {
+        releaseSeats();
+        if (deadline != null) {
+            deadline.close();
+        }
     }
 
     /** Runs the handler of the call, on the thread of the call. */
@@ -199,7 +238,7 @@ public final class HttpCall {
     /**
      * Answers 101 with these headers alone: from then on the connection is a WebSocket for binary messages.
      *
-     * @param messages takes what the client sends; each message ends with a flush
+     * @param messages takes what the client sends; each write is a message
      */
     ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
         begin(101);

@@ -67,6 +67,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         IDENTIFYING,
         /** The handler has the call; what comes from the client meanwhile waits. */
         ANSWERING,
+        /** The handler has the call, and its body is still arriving. */
+        UPLOADING,
         /** The request was refused before its end: the rest of its body is dropped. */
         DISCARDING
     }
@@ -82,6 +84,9 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     private @Nullable Future<?> bodyDeadline;
     private @Nullable Future<?> takeDeadline;
     private @Nullable NettyStream stream;
+    private @Nullable ClientInput upload;
+    private boolean answeredEarly;
+    private @Nullable Runnable onAbandoned;
     private @Nullable ChannelHandlerContext context;
     private volatile @Nullable SocketAddress remoteAddress;
 
@@ -107,7 +112,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     void stopping() {
         ChannelHandlerContext ctx = context();
         Http1Timeouts timeouts = http2 ? null : ctx.pipeline().get(Http1Timeouts.class);
-        if (timeouts != null && state != State.ANSWERING && state != State.DISCARDING) {
+        if (timeouts != null && state != State.ANSWERING && state != State.UPLOADING
+                && state != State.DISCARDING) {
             HttpListener.leaving(ctx.channel(), true);
             timeouts.stopping(ctx);
         }
@@ -141,6 +147,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         if (message instanceof HttpContent content) {
             if (state == State.BODY) {
                 readBody(ctx, content);
+            } else if (state == State.UPLOADING && upload != null) {
+                readUpload(ctx, content, upload);
             } else if (state == State.DISCARDING && !http2) {
                 stillSends = true;
                 if (content instanceof LastHttpContent) {
@@ -160,14 +168,22 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
             return;
         }
         long announced = HttpUtil.getContentLength(request, 0L);
-        body.begin(announced);
-        if (announced > listener.limits().maxBodyBytes()) {
-            refuseTooLarge(ctx);
-            return;
+        boolean chunked = HttpUtil.isTransferEncodingChunked(request);
+        boolean streamed = (chunked || announced > 0) && ProxyEndpoint.streamsBody(request);
+        if (!streamed) {
+            body.begin(announced);
+            if (announced > listener.limits().maxBodyBytes()) {
+                refuseTooLarge(ctx);
+                return;
+            }
         }
         if (HttpUtil.is100ContinueExpected(request)) {
             ctx.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE,
                     Unpooled.EMPTY_BUFFER));
+        }
+        if (streamed) {
+            dispatch(ctx, NO_BYTES, new ClientInput(ctx.channel(), chunked ? -1 : announced));
+            return;
         }
         bodyDeadline = ctx.executor().schedule(
                 () -> refuse(ctx, RejectionCounter.Reason.BODY_TIMEOUT, HttpResponseStatus.REQUEST_TIMEOUT,
@@ -238,13 +254,36 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
 
     private void complete(ChannelHandlerContext ctx) {
         cancelBodyDeadline();
-        HttpCall call = call(ctx, body.end());
+        dispatch(ctx, body.end(), null);
+    }
+
+    /** @param rest the body if it is streamed, or null */
+    private void dispatch(ChannelHandlerContext ctx, byte[] content, @Nullable ClientInput rest) {
+        HttpCall call = call(ctx, content);
         if (call != null) {
-            state = State.ANSWERING;
+            state = rest == null ? State.ANSWERING : State.UPLOADING;
             head = null;
+            upload = rest;
+            call.upload(rest);
             listener.dispatch(call);
             if (!http2 && listener.draining()) {
                 HttpListener.leaving(ctx.channel(), false);
+            }
+        }
+    }
+
+    private void readUpload(ChannelHandlerContext ctx, HttpContent content, ClientInput input) {
+        if (content.decoderResult().isFailure()) {
+            ctx.close();
+            return;
+        }
+        input.add(content.content());
+        if (content instanceof LastHttpContent) {
+            input.end();
+            state = State.ANSWERING;
+            if (answeredEarly) {
+                cancelBodyDeadline();
+                answered(ctx);
             }
         }
     }
@@ -363,6 +402,18 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     }
 
     @Override
+    public void onAbandoned(Runnable action) {
+        ChannelHandlerContext ctx = context();
+        ctx.executor().execute(() -> {
+            if (ctx.channel().isActive()) {
+                onAbandoned = action;
+            } else {
+                action.run();
+            }
+        });
+    }
+
+    @Override
     public void closeConnectionGracefully() {
         ChannelHandlerContext ctx = context();
         if (http2) {
@@ -476,6 +527,18 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     /** The answer was written: on with the next request. On the event loop. */
     private void answered(ChannelHandlerContext ctx) {
         stream = null;
+        onAbandoned = null;
+        if (upload != null) {
+            upload.discard();
+        }
+        answeredEarly = state == State.UPLOADING;
+        if (answeredEarly) {
+            // Most clients read the response only after they have sent the body, so the rest is read and dropped.
+            bodyDeadline = ctx.executor().schedule(() -> ctx.close(), listener.limits().bodyTimeoutMillis(),
+                    TimeUnit.MILLISECONDS);
+            return;
+        }
+        upload = null;
         if (http2) {
             return;
         }
@@ -541,6 +604,11 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         body.drop();
         if (stream != null) {
             stream.lost();
+        } else if (onAbandoned != null) {
+            onAbandoned.run();
+        }
+        if (upload != null) {
+            upload.discard();
         }
         dropPipelined();
         ctx.fireChannelInactive();

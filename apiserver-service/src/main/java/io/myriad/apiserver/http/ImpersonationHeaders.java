@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.proxy.HeaderValues;
 
 /** The {@code Impersonate-*} headers, with which a request asks to act as another user. */
 final class ImpersonationHeaders {
@@ -25,9 +26,9 @@ final class ImpersonationHeaders {
         if (!isSent(call)) {
             return null;
         }
-        String name = call.header("Impersonate-User");
-        String uid = call.header("Impersonate-Uid");
-        List<String> groups = call.headers().getAll("Impersonate-Group");
+        String name = HeaderValues.decode(call.header("Impersonate-User"));
+        String uid = HeaderValues.decode(call.header("Impersonate-Uid"));
+        List<String> groups = FrontProxy.all(call, "Impersonate-Group");
         Map<String, List<String>> extra = FrontProxy.extra(call, EXTRA_PREFIX);
         if (!name.isEmpty()) {
             return new User(name, uid, groups, extra);

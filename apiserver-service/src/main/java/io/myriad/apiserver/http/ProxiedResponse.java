@@ -4,92 +4,94 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 import io.netty.handler.codec.http.HttpHeaders;
 
-/** Passes on the answer of another server as it arrives. */
-final class ProxiedResponse {
-    /** The answer's headers that are the connection's own. */
-    private static final List<String> OF_CONNECTION = List.of("connection", "content-length", "keep-alive",
-            "transfer-encoding", "upgrade", "trailer");
+import io.myriad.apiserver.proxy.BackendResponse;
+import io.myriad.apiserver.proxy.Exchange;
+import io.myriad.apiserver.proxy.HopByHopHeaders;
+import io.myriad.apiserver.proxy.ProxiedLinks;
 
-    private static final List<String> FOR_OTHER_SITES = List.of("Access-Control-Allow-Credentials",
-            "Access-Control-Allow-Headers", "Access-Control-Allow-Methods", "Access-Control-Allow-Origin");
-    /** Links after that are left as they are. */
+/** Sends the response of a backend to the client as it arrives. */
+final class ProxiedResponse {
+    /** With these, a backend would open the API server's origin to the scripts of other sites. */
+    private static final List<String> CORS = List.of("Access-Control-Allow-Credentials", "Access-Control-Allow-Headers",
+            "Access-Control-Allow-Methods", "Access-Control-Allow-Origin");
+    /** Links beyond this offset in a page are not rewritten. */
     private static final int MAX_PAGE_BYTES = 8 << 20;
+    private static final int BUFFER_BYTES = 16 << 10;
 
     private ProxiedResponse() {}
 
     /** Sends status, headers and body. */
-    static void send(HttpResponse<InputStream> response, HttpCall call) throws IOException {
-        headers(response, call);
-        copy(response.body(), call.stream(response.statusCode(), -1));
+    static void send(BackendResponse response, Exchange exchange, HttpCall call) throws IOException {
+        send(response.status(), HopByHopHeaders.without(response.headers()), response.body(), response.contentLength(),
+                exchange, call);
     }
 
-    /** Sends what a browser can use: links lead through the proxy, and scripts of other sites do not. */
-    static void send(HttpResponse<InputStream> response, HttpCall call, ProxiedLinks links) throws IOException {
-        headers(response, call);
-        HttpHeaders headers = call.responseHeaders();
-        FOR_OTHER_SITES.forEach(headers::remove);
-        InputStream body = response.body();
+    /** Sends the response with redirects and links in HTML rewritten, so that they lead through the proxy. */
+    static void send(BackendResponse response, Exchange exchange, HttpCall call, ProxiedLinks links)
+            throws IOException {
+        HttpHeaders headers = HopByHopHeaders.without(response.headers());
         String location = headers.get("Location");
+        String encoding = headers.get("Content-Encoding", "");
         if (location != null) {
             headers.set("Location", links.link(location));
-        } else if (!call.method().equals("HEAD")
+        } else if (hasBody(response.status(), call) && List.of("", "gzip", "deflate").contains(encoding)
                 && headers.get("Content-Type", "").split(";", 2)[0].strip().equals("text/html")) {
-            body = switch (headers.get("Content-Encoding", "")) {
-                case "" -> page(body, links);
-                case "gzip" -> page(new GZIPInputStream(body), links);
-                case "deflate" -> page(new InflaterInputStream(body, new Inflater(true)), links);
-                default -> null;
-            };
-            if (body == null) {
-                body = response.body();
-            } else {
-                headers.remove("Content-Encoding");
-            }
+            send(response.status(), headers.remove("Content-Encoding"), page(response.body(), encoding, links), -1,
+                    exchange, call);
+            return;
         }
-        copy(body, call.stream(response.statusCode(), -1));
+        send(response.status(), headers, response.body(), response.contentLength(), exchange, call);
     }
 
-    private static InputStream page(InputStream body, ProxiedLinks links) throws IOException {
+    private static InputStream page(InputStream encoded, String encoding, ProxiedLinks links) throws IOException {
+        InputStream body = switch (encoding) {
+            case "gzip" -> new GZIPInputStream(encoded);
+            case "deflate" -> new InflaterInputStream(encoded, new Inflater(true));
+            default -> encoded;
+        };
         String html = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
         return new SequenceInputStream(
                 new ByteArrayInputStream(links.page(html).getBytes(StandardCharsets.ISO_8859_1)), body);
     }
 
-    private static void headers(HttpResponse<InputStream> response, HttpCall call) {
-        response.headers().map().forEach((name, values) -> {
-            if (!OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
-                call.responseHeaders().set(name, values);
-            }
-        });
+    private static boolean hasBody(int status, HttpCall call) {
+        return status != 204 && status != 304 && !call.method().equals("HEAD");
     }
 
-    /** Sends the body through the WebSocket that the client asks for. */
-    static void sendMessages(HttpResponse<InputStream> response, HttpCall call) throws IOException {
-        ResponseStream client = WebSocketHandshake.openBytes(call);
-        if (client == null) {
-            response.body().close();
+    private static void send(int status, HttpHeaders headers, InputStream body, long length, Exchange exchange,
+            HttpCall call) throws IOException {
+        CORS.forEach(headers::remove);
+        headers.names().forEach(call.responseHeaders()::remove);
+        call.responseHeaders().add(headers);
+        if (hasBody(status, call) || call.method().equals("HEAD") && length >= 0) {
+            stream(body, exchange, call.stream(status, length));
         } else {
-            copy(response.body(), client);
+            call.respond(status, body.readAllBytes());
         }
     }
 
-    private static void copy(InputStream answer, ResponseStream client) throws IOException {
-        // The other server may have nothing to say for long, as that of a log.
-        client.onClosed(() -> close(answer));
+    /** Copies a body, and cancels the exchange if the client leaves while the backend is silent. */
+    static void stream(InputStream body, Exchange exchange, ResponseStream client) throws IOException {
+        client.onClosed(exchange::abort);
+        copy(body, client);
+    }
+
+    /** Copies until the end of the input. If that is truncated, the client's response is too. */
+    static void copy(InputStream in, ResponseStream client) throws IOException {
         ChunkedBody body = new ChunkedBody(client);
-        boolean whole = false;
-        try (InputStream in = answer) {
-            byte[] buffer = new byte[16 << 10];
+        boolean complete = false;
+        try {
+            // The head must not wait for the body: a watch or a log may have nothing to send yet.
+            client.flush();
+            byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 body.write(buffer, 0, read);
                 if (in.available() == 0) {
@@ -97,19 +99,11 @@ final class ProxiedResponse {
                 }
             }
             body.end();
-            whole = true;
+            complete = true;
         } finally {
-            if (!whole) {
+            if (!complete) {
                 body.abort();
             }
-        }
-    }
-
-    private static void close(InputStream answer) {
-        try {
-            answer.close();
-        } catch (IOException gone) {
-            // It is what was wanted.
         }
     }
 }

@@ -2,8 +2,6 @@ package io.myriad.apiserver.http;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
@@ -46,8 +44,10 @@ final class RequestAuditor {
     void begin(HttpCall call, RequestInfo info, @Nullable User user) {
         Authorizer.Attributes request = info.attributes(user == null ? User.ANONYMOUS : user);
         String id = String.valueOf(call.responseHeaders().get("Audit-Id"));
+        List<String> addresses = SourceAddresses.of(call.header("X-Forwarded-For"), call.header("X-Real-Ip"),
+                call.remoteAddress());
         AuditRecord record = trail.begin(
-                new AuditTrail.Origin(id, call.target(), call.header("User-Agent"), addresses(call)), user, request);
+                new AuditTrail.Origin(id, call.target(), call.header("User-Agent"), addresses), user, request);
         if (record == null) {
             return;
         }
@@ -63,27 +63,6 @@ final class RequestAuditor {
             record.sent(tree(call.body(), call.header("Content-Type"), ""));
         }
         call.audit(new AuditedResponse(record, call, this, info.verb().equals("watch")));
-    }
-
-    /** As upstream has it: what proxies say, and last who is connected. */
-    private static List<String> addresses(HttpCall call) {
-        List<String> addresses = new ArrayList<>();
-        for (String forwarded : call.header("X-Forwarded-For").split(",")) {
-            if (!forwarded.isBlank()) {
-                addresses.add(forwarded.strip());
-            }
-        }
-        String real = call.header("X-Real-Ip").strip();
-        if (!real.isEmpty() && !addresses.contains(real)) {
-            addresses.add(real);
-        }
-        if (call.remoteAddress() instanceof InetSocketAddress remote && remote.getAddress() != null) {
-            String last = remote.getAddress().getHostAddress();
-            if (addresses.isEmpty() || !addresses.getLast().equals(last)) {
-                addresses.add(last);
-            }
-        }
-        return addresses;
     }
 
     /** A body as JSON, or null when it is none. */

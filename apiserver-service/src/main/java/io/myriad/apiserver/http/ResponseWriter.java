@@ -14,6 +14,9 @@ interface ResponseWriter {
         handler.run();
     }
 
+    /** Runs an action if the client leaves before the response has begun. In-process clients cannot be seen leaving. */
+    default void onAbandoned(Runnable action) {}
+
     /** Asks the client to use another connection for its next request; those under way go on. */
     void closeConnectionGracefully();
 

@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -47,11 +46,12 @@ final class Subresources implements SubresourceEndpoint {
     private final PodBinding binding;
     private final @Nullable PodEviction eviction;
     private final Authorizer authorizer;
-    private final KubeletProxy nodes;
-    private final BackendProxy backends;
+    private final PodStreams streams;
+    private final ProxyEndpoint proxies;
     private final Map<GroupVersionResource, ScaleResource> scales = new ConcurrentHashMap<>();
 
-    Subresources(ApiServer.Content content, Authorizer authorizer, ResultWriter results) {
+    Subresources(ApiServer.Content content, Authorizer authorizer, ResultWriter results, PodStreams streams,
+            ProxyEndpoint proxies) {
         this.schema = content.schema();
         this.registry = content.registry();
         this.results = results;
@@ -60,8 +60,8 @@ final class Subresources implements SubresourceEndpoint {
         ServedResource budgets = content.catalog().state().served(BUDGETS);
         this.eviction = budgets == null ? null : new PodEviction(registry, budgets);
         this.authorizer = authorizer;
-        this.nodes = new KubeletProxy(content.lookup(), content.kubelets());
-        this.backends = new BackendProxy(content.lookup(), nodes);
+        this.streams = streams;
+        this.proxies = proxies;
     }
 
     @Override
@@ -72,22 +72,14 @@ final class Subresources implements SubresourceEndpoint {
             case "token" -> token(call, info, user, resource, subresource);
             case "binding" -> bind(call, info, user, resource, info.name());
             case "eviction" -> evict(call, info, user, resource, subresource);
-            case "log" -> nodes.serve(call, info, resource, subresource, JsonNodeFactory.instance.objectNode());
+            case "log" -> streams.log(call, info);
             case "exec", "attach", "portforward" -> {
                 requireCreate(info, user);
-                nodes.serve(call, info, resource, subresource,
-                        admitConnection(call, info, user, resource, subresource));
+                streams.connect(call, info, admitConnection(call, info, user, resource, subresource));
             }
             case "proxy" -> {
-                ObjectNode options = admitConnection(call, info, user, resource, subresource);
-                if (isSentOn(call, info)) {
-                    return;
-                }
-                if (resource.groupResource().equals("nodes")) {
-                    nodes.serve(call, info, resource, subresource, options);
-                } else {
-                    backends.serve(call, info, resource);
-                }
+                admitConnection(call, info, user, resource, subresource);
+                proxies.serve(call, info);
             }
             default -> {
                 if (!PartialWrites.serves(subresource.name())) {
@@ -96,19 +88,6 @@ final class Subresources implements SubresourceEndpoint {
                 part(call, info, user, resource, new PartialWrites(registry, resource));
             }
         }
-    }
-
-    /** As upstream, sends who reads {@code NAME/proxy} to {@code NAME/proxy/}, so that relative links work. */
-    private static boolean isSentOn(HttpCall call, RequestInfo info) {
-        int question = call.target().indexOf('?');
-        int end = question < 0 ? call.target().length() : question;
-        boolean reads = call.method().equals("GET") || call.method().equals("HEAD");
-        if (!reads || !info.rest().isEmpty() || call.target().charAt(end - 1) == '/' || UpgradeProxy.isWanted(call)) {
-            return false;
-        }
-        call.responseHeaders().set("Location", call.target().substring(0, end) + "/" + call.target().substring(end));
-        call.respond(301, new byte[0]);
-        return true;
     }
 
     /** WebSockets begin with a GET, but who runs something in a pod needs the right to create. */

@@ -2,68 +2,51 @@ package io.myriad.apiserver.http;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
 
-/** Passes on what a client sends over a connection that has become a tunnel, on a thread of its own. */
-final class TunnelReader extends ChannelInboundHandlerAdapter {
-    /** Pieces that wait for the other server; beyond them nothing is read from the client. */
-    private static final int MAX_PIECES = 16;
+/** Forwards what a client sends over an upgraded connection, on a thread of its own. */
+final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
+    private final ClientInput input;
 
-    private final OutputStream server;
-    private final BlockingQueue<ByteBuf> pieces = new LinkedBlockingQueue<>();
-
-    private TunnelReader(OutputStream server) {
-        this.server = server;
+    private TunnelReader(ClientInput input) {
+        this.input = input;
     }
 
-    /** Has a connection pass on everything once its answer 101 has been written. On its event loop. */
-    static void install(ChannelHandlerContext reader, OutputStream server) {
-        TunnelReader tunnel = new TunnelReader(server);
-        reader.pipeline().addBefore(reader.name(), null, tunnel);
-        Thread.ofVirtual().name("apiserver-tunnel").start(() -> tunnel.pass(reader));
+    /**
+     * Starts forwarding, once the response 101 has been written. On the event loop.
+     *
+     * @param backend gets one write for each piece or message, and is closed when the client has left
+     */
+    static void install(ChannelHandlerContext reader, OutputStream backend) {
+        Channel client = reader.channel();
+        ClientInput input = new ClientInput(client, -1);
+        reader.pipeline().addBefore(reader.name(), null, new TunnelReader(input));
+        Thread.ofVirtual().name("apiserver-tunnel").start(() -> {
+            try {
+                for (byte[] piece = input.next(); piece != null; piece = input.next()) {
+                    backend.write(piece, 0, piece.length);
+                    backend.flush();
+                }
+                backend.close();
+            } catch (IOException backendGone) {
+                // The client still gets what the backend has sent so far, and is disconnected after that.
+                client.eventLoop().execute(input::discard);
+            }
+        });
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        pieces.add((ByteBuf) message);
-        if (pieces.size() >= MAX_PIECES) {
-            ctx.channel().config().setAutoRead(false);
-        }
+    protected void channelRead0(ChannelHandlerContext ctx, ByteBuf piece) {
+        input.add(piece);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        pieces.add(Unpooled.EMPTY_BUFFER);
+        input.end();
         ctx.fireChannelInactive();
-    }
-
-    private void pass(ChannelHandlerContext client) {
-        try (server) {
-            for (ByteBuf piece = pieces.take(); piece != Unpooled.EMPTY_BUFFER; piece = pieces.take()) {
-                try {
-                    piece.readBytes(server, piece.readableBytes());
-                } finally {
-                    piece.release();
-                }
-                server.flush();
-                if (pieces.isEmpty()) {
-                    client.channel().config().setAutoRead(true);
-                }
-            }
-        } catch (IOException gone) {
-            client.close();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } finally {
-            for (ByteBuf piece = pieces.poll(); piece != null; piece = pieces.poll()) {
-                piece.release();
-            }
-        }
     }
 }

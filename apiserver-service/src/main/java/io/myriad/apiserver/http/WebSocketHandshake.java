@@ -31,6 +31,7 @@ import io.myriad.api.StatusReason;
  */
 final class WebSocketHandshake {
     private static final String TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
+    private static final String PROTOCOL = "Sec-WebSocket-Protocol";
     private static final String VERSION = "13";
     /** Protocols for streams of bytes. */
     private static final Map<String, NettyStream.Form> BYTES = Map.of(
@@ -56,7 +57,7 @@ final class WebSocketHandshake {
         if (!wanted(call)) {
             return null;
         }
-        List<String> offered = offered(call);
+        List<String> offered = offered(call.headers());
         List<String> tokens = offered.stream().filter(WebSocketHandshake::isToken).toList();
         if (tokens.isEmpty()) {
             return null;
@@ -73,6 +74,16 @@ final class WebSocketHandshake {
         }
     }
 
+    /** Removes bearer tokens from the subprotocols, whether or not they were used. */
+    static void removeToken(HttpHeaders headers) {
+        if (headers.contains(PROTOCOL)) {
+            List<String> offered = offered(headers);
+            if (offered.removeIf(WebSocketHandshake::isToken)) {
+                headers.set(PROTOCOL, offered.isEmpty() ? List.of() : List.of(String.join(",", offered)));
+            }
+        }
+    }
+
     private static StatusException unauthorized() {
         return new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
     }
@@ -81,9 +92,9 @@ final class WebSocketHandshake {
         return protocol.startsWith(TOKEN_PREFIX);
     }
 
-    private static List<String> offered(HttpCall call) {
+    private static List<String> offered(HttpHeaders headers) {
         List<String> protocols = new ArrayList<>();
-        for (String header : call.headers().getAll("Sec-WebSocket-Protocol")) {
+        for (String header : headers.getAll(PROTOCOL)) {
             for (String protocol : header.split(",")) {
                 if (!protocol.isBlank()) {
                     protocols.add(protocol.strip());
@@ -106,7 +117,7 @@ final class WebSocketHandshake {
         if (!isOrigin(call.header("Origin"))) {
             return refuse(call, 403, "");
         }
-        List<String> protocols = protocols(call);
+        List<String> protocols = offered(call.headers());
         if (protocols.size() > 1) {
             return refuse(call, 400, "");
         }
@@ -123,7 +134,7 @@ final class WebSocketHandshake {
         if (!valid(call)) {
             return null;
         }
-        List<String> offered = protocols(call);
+        List<String> offered = offered(call.headers());
         List<String> chosen = offered.stream().filter(BYTES::containsKey).limit(1).toList();
         if (chosen.isEmpty() && !offered.isEmpty()) {
             return refuse(call, 403, "");
@@ -137,22 +148,18 @@ final class WebSocketHandshake {
 
     /** The first subprotocol that the client offers and that fits, or null. */
     static @Nullable String find(HttpCall call, Predicate<String> fits) {
-        return wanted(call) ? protocols(call).stream().filter(fits).findFirst().orElse(null) : null;
+        return wanted(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
     }
 
     /**
      * Opens a WebSocket for binary messages in both directions.
      *
      * @param protocol one that the client offers
-     * @param messages takes what the client sends; each message ends with a flush
+     * @param messages takes what the client sends; each write is a message
      * @return what the client gets, a message a piece; null when its wish was refused, which has been answered
      */
     static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
         return valid(call) ? call.dialogue(accepted(call, List.of(protocol)), messages) : null;
-    }
-
-    private static List<String> protocols(HttpCall call) {
-        return offered(call).stream().filter(protocol -> !isToken(protocol)).toList();
     }
 
     /** Whether the client speaks this version; if not, it has been told. */
@@ -177,7 +184,7 @@ final class WebSocketHandshake {
         HttpHeaders headers = new DefaultHttpHeaders().add("Upgrade", "websocket").add("Connection", "Upgrade")
                 .add("Sec-WebSocket-Accept", accept(call.header("Sec-WebSocket-Key")));
         if (!protocols.isEmpty()) {
-            headers.add("Sec-WebSocket-Protocol", protocols.getFirst());
+            headers.add(PROTOCOL, protocols.getFirst());
         }
         return headers;
     }

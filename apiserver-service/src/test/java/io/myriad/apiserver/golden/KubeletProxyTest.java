@@ -7,17 +7,13 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.security.KeyStore;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
 import io.netty.buffer.ByteBuf;
@@ -37,8 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.Credential;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,7 +53,7 @@ class KubeletProxyTest {
     @BeforeAll
     void start() throws Exception {
         server = GoldenServer.start();
-        kubelet = (SSLServerSocket) tls().getServerSocketFactory().createServerSocket(0, 10,
+        kubelet = (SSLServerSocket) RecordingBackend.tls().getServerSocketFactory().createServerSocket(0, 10,
                 InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
         send("POST", "/api/v1/namespaces/default/serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
@@ -76,20 +70,6 @@ class KubeletProxyTest {
     void stop() throws Exception {
         kubelet.close();
         server.close();
-    }
-
-    private static SSLContext tls() throws Exception {
-        Credential credential = CertificateAuthority.create("kubelet", InstantSource.system()).issueServer("kubelet",
-                List.of("127.0.0.1"));
-        KeyStore keys = KeyStore.getInstance("PKCS12");
-        keys.load(null, null);
-        keys.setKeyEntry("kubelet", credential.privateKey(), new char[0],
-                new java.security.cert.Certificate[]{credential.certificate()});
-        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(keys, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(managers.getKeyManagers(), null, null);
-        return context;
     }
 
     private void accept() {
@@ -217,7 +197,7 @@ class KubeletProxyTest {
             assertThat(in.readLine()).isNull();
         }
         assertThat(requests).anySatisfy(request -> assertThat(request).startsWith("POST /exec/default/p/c?")
-                .contains("input=1", "output=1", "command=cat&command=a+b").doesNotContain("error=1"));
+                .contains("input=1", "output=1", "command=cat&command=a%20b").doesNotContain("error=1"));
     }
 
     @Test
@@ -237,16 +217,34 @@ class KubeletProxyTest {
     }
 
     @Test
-    void logsAndNodePathsArePassedOn() throws Exception {
+    void logsArePassedOn() throws Exception {
         GoldenClient.Answer logs = server.client().send("GET", POD + "/log?tailLines=1", Map.of(), null);
-        GoldenClient.Answer stats = server.client().send("GET", "/api/v1/nodes/n/proxy/stats/summary?only=true",
-                Map.of(),
-                null);
 
         assertThat(new String(logs.body(), StandardCharsets.UTF_8)).isEqualTo("lines");
-        assertThat(new String(stats.body(), StandardCharsets.UTF_8)).isEqualTo("lines");
-        assertThat(requests).contains("GET /containerLogs/default/p/c?tailLines=1 HTTP/1.1",
-                "GET /stats/summary?only=true HTTP/1.1");
+        assertThat(requests).contains("GET /containerLogs/default/p/c?tailLines=1 HTTP/1.1");
+    }
+
+    @Test
+    void theProxyOfARealNodeDoesNotLeadToTheLoopback() throws Exception {
+        GoldenClient.Answer answer = server.client().send("GET", "/api/v1/nodes/n/proxy/configz", Map.of(), null);
+
+        assertThat(answer.code()).isEqualTo(400);
+        assertThat(new String(answer.body(), StandardCharsets.UTF_8)).contains("address not allowed");
+        assertThat(requests).noneMatch(request -> request.contains("configz"));
+    }
+
+    /** An unmasked frame, a reserved opcode, and a continuation without a beginning. */
+    @ParameterizedTest
+    @ValueSource(strings = {"820100", "8b8000000000", "808000000000"})
+    void aMalformedFrameClosesTheWebSocket(String frame) throws Exception {
+        try (Socket client = webSocket("/exec?command=cat&stdin=true",
+                "Sec-WebSocket-Protocol: v5.channel.k8s.io\r\n")) {
+            assertThat(RecordingBackend.head(client.getInputStream()).getFirst()).contains("101");
+            client.getOutputStream().write(HexFormat.of().parseHex(frame));
+
+            // A close frame with the code 1002, protocol error, and then the end of the connection.
+            assertThat(HexFormat.of().formatHex(client.getInputStream().readAllBytes())).matches("(820101)?88..03ea.*");
+        }
     }
 
     /** An empty message, what the kubelet says, and the end. */

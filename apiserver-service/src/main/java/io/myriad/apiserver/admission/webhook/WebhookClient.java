@@ -41,7 +41,7 @@ public final class WebhookClient implements MeterBinder {
     private final ServiceAddresses services;
     private final Connector connector;
     private final OldCertificates old = new OldCertificates();
-    private final HttpsClients clients = new HttpsClients(null, old);
+    private final HttpsClients clients = new HttpsClients(old);
 
     public WebhookClient(ServiceAddresses services) {
         this(services, (client, request) -> client.sendAsync(request,

@@ -1,18 +1,12 @@
-package io.myriad.apiserver.http;
+package io.myriad.apiserver.proxy;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -36,47 +30,8 @@ import io.myriad.certificates.TrustedAuthorities;
 public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path certificate, @Nullable Path key,
         Duration timeout,
         List<String> addressTypes) {
-    /** A busy machine may take long for many handshakes at once. */
-    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
-
     public KubeletClientConfig {
         addressTypes = List.copyOf(addressTypes);
-    }
-
-    /** A client for requests whose answers are read here. */
-    HttpClient client(SSLContext tls) {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(timeout.plus(HANDSHAKE_TIMEOUT))
-                .sslContext(tls)
-                .build();
-    }
-
-    /** A connection of its own, for a request that switches protocols. */
-    Socket connect(SSLContext tls, URI kubelet) throws IOException {
-        Socket plain = new Socket();
-        try {
-            plain.connect(new InetSocketAddress(kubelet.getHost(), kubelet.getPort()),
-                    Math.toIntExact(timeout.toMillis()));
-            plain.setTcpNoDelay(true);
-            return secure(tls, plain, kubelet);
-        } catch (IOException | RuntimeException failure) {
-            plain.close();
-            throw failure;
-        }
-    }
-
-    private Socket secure(SSLContext tls, Socket plain, URI kubelet) throws IOException {
-        SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(plain, kubelet.getHost(), kubelet.getPort(),
-                true);
-        if (authorities != null) {
-            SSLParameters parameters = secure.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secure.setSSLParameters(parameters);
-        }
-        secure.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
-        secure.startHandshake();
-        secure.setSoTimeout(0);
-        return secure;
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.myriad.apiserver.http;
+package io.myriad.apiserver.proxy;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.myriad.apiserver.http;
+package io.myriad.apiserver.proxy;
 
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param prefix the path of the proxy, which its requests begin with
  * @param hosts what the server may call itself
  */
-record ProxiedLinks(String prefix, List<String> hosts) {
+public record ProxiedLinks(String prefix, List<String> hosts) {
     /** Attributes with links, by element. */
     private static final Map<String, Set<String>> ATTRIBUTES = Map.ofEntries(
             Map.entry("a", Set.of("href")),
@@ -50,7 +50,7 @@ record ProxiedLinks(String prefix, List<String> hosts) {
     private static final Set<String> TEXTS = Set.of("script", "style", "textarea", "title");
 
     /** A page with its links changed; everything else stays as it is. */
-    String page(String html) {
+    public String page(String html) {
         StringBuilder page = new StringBuilder(html.length() + html.length() / 8);
         Matcher element = ELEMENT.matcher(html);
         Matcher attribute = ATTRIBUTE.matcher(html);
@@ -85,7 +85,7 @@ record ProxiedLinks(String prefix, List<String> hosts) {
     }
 
     /** A link as it leads through the proxy. */
-    String link(String url) {
+    public String link(String url) {
         Matcher absolute = URL.matcher(url);
         String path = url;
         if (absolute.matches()) {

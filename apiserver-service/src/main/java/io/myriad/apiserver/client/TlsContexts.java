@@ -1,0 +1,54 @@
+package io.myriad.apiserver.client;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one TLS context per server name and certificate authorities, so that sessions are reused. Thread-safe. */
+public final class TlsContexts {
+    /** Beyond this number all contexts are dropped, so that those of deleted configurations do not accumulate. */
+    private static final int MAX_CONTEXTS = 256;
+
+    private final @Nullable KeyManager credential;
+    private final ConcurrentHashMap<HttpsClients.Server, SSLContext> contexts = new ConcurrentHashMap<>();
+
+    /** @param credential the client certificate, or null */
+    public TlsContexts(@Nullable KeyManager credential) {
+        this.credential = credential;
+    }
+
+    /** The context for a server. */
+    public SSLContext of(HttpsClients.Server server) throws IOException {
+        SSLContext context = contexts.get(server);
+        if (context == null) {
+            if (contexts.size() >= MAX_CONTEXTS) {
+                contexts.clear();
+            }
+            context = create(server, credential, chain -> {});
+            contexts.put(server, context);
+        }
+        return context;
+    }
+
+    /** @param seen takes the certificate chains that the server presents */
+    static SSLContext create(HttpsClients.Server server, @Nullable KeyManager credential,
+            Consumer<X509Certificate[]> seen) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(credential == null ? null : new KeyManager[]{credential}, server.verified()
+                    ? new TrustManager[]{ServerNameTrustManager.of(server.authorities(), server.host(), seen)}
+                    : InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IllegalArgumentException unusable) {
+            throw new IOException("invalid certificates: " + unusable.getMessage(), unusable);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.myriad.apiserver.proxy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/** A blocking connection to a backend. {@link #close} may be called from any thread, and never blocks. */
+final class BackendConnection implements AutoCloseable {
+    /** A busy machine may take long for many handshakes at once. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Backend backend;
+    private final Socket tcp = new Socket(Proxy.NO_PROXY);
+    private Socket socket = tcp;
+
+    BackendConnection(Backend backend) {
+        this.backend = backend;
+    }
+
+    Backend backend() {
+        return backend;
+    }
+
+    void connect() throws IOException {
+        tcp.connect(backend.address(), millis(backend.connectTimeout()));
+        tcp.setTcpNoDelay(true);
+        tcp.setKeepAlive(true);
+        SSLContext tls = backend.tls();
+        if (tls != null) {
+            SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(tcp, backend.host(),
+                    backend.address().getPort(), true);
+            SSLParameters parameters = secure.getSSLParameters();
+            // Only the JDK's trust managers look at this; the others check a name of their own, or none.
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secure.setSSLParameters(parameters);
+            secure.setSoTimeout(millis(HANDSHAKE_TIMEOUT));
+            secure.startHandshake();
+            socket = secure;
+        }
+    }
+
+    /** Whether an idle connection is usable: the backend has neither closed it nor sent anything. */
+    boolean isIdle() {
+        try {
+            input(Duration.ofMillis(1)).read();
+            return false;
+        } catch (SocketTimeoutException silent) {
+            return true;
+        } catch (IOException broken) {
+            return false;
+        }
+    }
+
+    /** @param timeout of each read; zero for none */
+    InputStream input(Duration timeout) throws IOException {
+        socket.setSoTimeout(millis(timeout));
+        return socket.getInputStream();
+    }
+
+    OutputStream output() throws IOException {
+        return socket.getOutputStream();
+    }
+
+    private static int millis(Duration duration) {
+        return Math.clamp(duration.toMillis(), 0, Integer.MAX_VALUE);
+    }
+
+    /** Closes the TCP connection. Closing the TLS layer would wait for a write that is blocked. */
+    @Override
+    public void close() {
+        try {
+            tcp.close();
+        } catch (IOException ignored) {
+            // The socket is closed either way.
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.myriad.apiserver.proxy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.SimulatedPods;
+import io.myriad.apiserver.storage.ObjectLookup;
+
+/**
+ * Finds the kubelet of a node in the node's status. Simulated nodes share a server, which is at the InternalDNS address
+ * of each; their other addresses are never connected to. Thread-safe; may wait for DNS.
+ */
+public final class Kubelets {
+    /** Tells the server of simulated nodes which node the request was authorized for. Real kubelets ignore it. */
+    public static final String NODE_HEADER = "Myriad-Node";
+
+    private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
+    private static final int DEFAULT_PORT = 10250;
+    private static final List<String> SIMULATED_ADDRESS_TYPES = List.of("InternalDNS");
+    /** The feature that a node declares if its kubelet speaks all streaming protocols over WebSockets. */
+    private static final String WEB_SOCKETS = "ExtendWebSocketsToKubelet";
+
+    /**
+     * The kubelet of a node.
+     *
+     * @param webSockets false if newer protocols over WebSockets have to be translated to SPDY
+     */
+    public record Kubelet(String node, Backend backend, boolean webSockets) {
+        /** The route of a request to this kubelet. */
+        public Route route(RequestTarget target) {
+            return new Route(backend, target, new DefaultHttpHeaders().set(NODE_HEADER, node));
+        }
+    }
+
+    private final ObjectLookup lookup;
+    private final KubeletClientConfig config;
+    /** By whether certificates are verified. Created on demand, as most servers never connect to a kubelet. */
+    private final Map<Boolean, SSLContext> contexts = new HashMap<>();
+
+    public Kubelets(ObjectLookup lookup, KubeletClientConfig config) {
+        this.lookup = lookup;
+        this.config = config;
+    }
+
+    /**
+     * The kubelet for a request whose path the API server chooses, such as that of a log.
+     *
+     * @param verified whether its certificate is verified, if there are authorities for kubelets
+     */
+    public Kubelet of(String node, boolean verified) {
+        return find(node, verified, false);
+    }
+
+    /**
+     * The kubelet for {@code nodes/proxy}, where the client chooses the path.
+     *
+     * @throws StatusException 400 for another port than the kubelet's, or an address that is not allowed
+     */
+    public Kubelet proxied(ProxyName asked) {
+        Kubelet kubelet = find(asked.name(), true, true);
+        if (!asked.port().isEmpty() && asked.portNumber() != kubelet.backend.address().getPort()) {
+            throw new StatusException(
+                    Status.badRequest("port " + asked.port() + " of node " + asked.name() + " is not its kubelet's"));
+        }
+        return kubelet;
+    }
+
+    private Kubelet find(String name, boolean verified, boolean proxied) {
+        ObjectNode node = lookup.cached(NODES, "", name);
+        if (node == null) {
+            throw new StatusException(Status.notFound("nodes", name));
+        }
+        boolean simulated = SimulatedPods.areOn(node);
+        JsonNode status = node.path("status");
+        String host = host(name, status, simulated);
+        int port = status.path("daemonEndpoints").path("kubeletEndpoint").path("Port").intValue(0);
+        boolean webSockets = simulated || status.path("declaredFeatures").valueStream()
+                .anyMatch(feature -> feature.asString("").equals(WEB_SOCKETS));
+        try {
+            // The address that is checked is the one that is connected to: the name is resolved once.
+            InetAddress[] addresses = InetAddress.getAllByName(host);
+            if ((proxied || simulated)
+                    && !Arrays.stream(addresses).allMatch(one -> ProxyAddresses.isKubelet(one, simulated))) {
+                throw ProxyAddresses.notAllowed();
+            }
+            InetSocketAddress address = new InetSocketAddress(addresses[0],
+                    ProxyName.isPort(port) ? port : DEFAULT_PORT);
+            return new Kubelet(name, new Backend(address, host, tls(verified), config.timeout()), webSockets);
+        } catch (UnknownHostException unknown) {
+            throw proxied
+                    ? new StatusException(Status.badRequest("lookup " + host + ": no such host"))
+                    : unreachable(host, HttpsClients.reason(unknown));
+        } catch (IOException unusable) {
+            throw unreachable(host, unusable.getMessage() == null ? unusable.toString() : unusable.getMessage());
+        }
+    }
+
+    private String host(String name, JsonNode status, boolean simulated) {
+        for (String type : simulated ? SIMULATED_ADDRESS_TYPES : config.addressTypes()) {
+            for (JsonNode address : status.path("addresses")) {
+                if (address.path("type").asString("").equals(type)) {
+                    String host = address.path("address").asString("");
+                    if (!host.matches("[-\\w.:]+")) {
+                        throw unreachable(name, "invalid address " + host);
+                    }
+                    return host;
+                }
+            }
+        }
+        throw simulated
+                ? new StatusException(Status.badRequest("the kubelet of simulated node " + name
+                        + " serves no requests: the nodes were started without --secure-port or --advertise-address"))
+                : unreachable(name, "no preferred addresses found; known addresses: []");
+    }
+
+    private synchronized SSLContext tls(boolean verified) throws IOException {
+        SSLContext context = contexts.get(verified);
+        if (context == null) {
+            context = config.tls(verified);
+            contexts.put(verified, context);
+        }
+        return context;
+    }
+
+    /** The error for a kubelet that does not answer. */
+    public static StatusException unreachable(String where, String why) {
+        return new StatusException(Status.internal("error dialing backend " + where + ": " + why));
+    }
+}
