@@ -42,7 +42,7 @@ final class CreateCommand implements Action {
             try {
                 checkFiles(settings, state.cluster().directory(), session);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
-                lifecycle.start(settings.waitLimit());
+                lifecycle.start(settings.waitLimit(), false);
                 state.cluster().directory().finish();
                 created = true;
             } finally {

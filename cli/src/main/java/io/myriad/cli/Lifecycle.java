@@ -75,13 +75,17 @@ final class Lifecycle {
         return task;
     }
 
-    /** Starts everything and merges the kubeconfig; returns when the API server and, within the limit, all nodes are ready. */
-    void start(Duration waitLimit) throws IOException, InterruptedException {
+    /**
+     * Starts everything and merges the kubeconfig; returns when the API server and, within the limit, all nodes are ready.
+     *
+     * @param moved whether the cluster's data may name another address of the API server for joining nodes
+     */
+    void start(Duration waitLimit, boolean moved) throws IOException, InterruptedException {
         int exits = supervisor.exits().size();
         progress.step("Generating certificates", step -> {
             boolean started = false;
             try {
-                startProcesses();
+                startProcesses(moved);
                 started = true;
                 return "";
             } finally {
@@ -119,7 +123,7 @@ final class Lifecycle {
         Thread.ofPlatform().daemon().name("user-certificate").start(user);
     }
 
-    private void startProcesses() throws IOException {
+    private void startProcesses(boolean moved) throws IOException {
         cluster.directory().prepare();
         defineProcesses();
         AllInOneArguments.reset(cluster.directory());
@@ -129,7 +133,7 @@ final class Lifecycle {
         cluster.directory().pki().ensureServices(certificates(), session.clock());
         issueUser();
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
-                cluster.apiServerUrls().getFirst(), false);
+                cluster.apiServerUrls().getFirst(), moved);
         AllInOneArguments.write(state);
         if (!cluster.size().inOneProcess()) {
             supervisor.start();

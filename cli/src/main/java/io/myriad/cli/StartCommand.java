@@ -36,13 +36,20 @@ final class StartCommand implements Action {
                 lifecycle.stop(Lifecycle.STOP_GRACE);
             }
             LocalAddress.require(state.cluster().listen());
+            boolean copy = state.isCopy();
+            if (copy) {
+                String origin = state.origin();
+                state = clusters.adopt(state, session.random());
+                session.progress().line(
+                        "Cluster \"" + name + "\" was copied from \"" + origin + "\" and is now a cluster of its own.");
+            }
             Optional<String> occupied = state.cluster().ports().firstOccupied(state.cluster().listen());
             if (occupied.isPresent()) {
                 throw new UserError(
                         "port " + occupied.get() + " of cluster '" + name + "' is in use by another program");
             }
             session.progress().line("Starting cluster \"" + name + "\" ...");
-            lifecycle.start(wait);
+            new Lifecycle(session, state).start(wait, copy);
         }
     }
 }

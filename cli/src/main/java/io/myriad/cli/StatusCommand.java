@@ -16,6 +16,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.api.Management;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
+import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Component;
 import io.myriad.cli.cluster.Port;
 import io.myriad.cli.cluster.ServiceKind;
@@ -44,7 +45,12 @@ final class StatusCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        Cluster cluster = session.clusters().load(Commands.clusterName(arguments, session)).cluster();
+        ClusterState state = session.clusters().load(Commands.clusterName(arguments, session));
+        Cluster cluster = state.cluster();
+        if (state.isCopy()) {
+            session.terminal().err().println("Cluster \"" + cluster.name() + "\" is a copy of \"" + state.origin()
+                    + "\", and shows the original's ports until it is started.");
+        }
         Supervisor supervisor = cluster.directory().supervisor();
         List<ServiceStatus> services = new ArrayList<>();
         for (ProcessSpec process : cluster.processes()) {

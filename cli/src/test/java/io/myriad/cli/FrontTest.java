@@ -286,6 +286,9 @@ final class FrontTest {
             assertThat(result.out()).isEqualTo(admin + " get pods -l a b\n");
             assertThat(result.exitCode()).isEqualTo(7);
         }
+        Files.writeString(admin.getParent().resolveSibling("cluster.yaml"), "format: x\nname: one\n");
+        assertThat(myriad("kubectl", "--name", "ha", "get", "pods").err())
+                .startsWith("myriad: cluster 'ha' is a copy of 'one'");
         assertThat(missing.err()).startsWith("myriad: kubectl was not found on the PATH");
         assertThat(checkout.resolve("built")).doesNotExist();
     }

@@ -136,6 +136,40 @@ final class MyriadTest {
     }
 
     @Test
+    void aCopiedDirectoryIsAClusterOfItsOwn() throws Exception {
+        assertThat(myriad("create", "cluster", "--nodes", "0")).as(err()).isZero();
+        ProcessIdentity original = cluster().directory().supervisor().process("all-in-one").orElseThrow();
+        String server = cluster().apiServerUrls().getFirst();
+        copy("backup");
+        copy("twin");
+        Files.createSymbolicLink(directory.resolve("home/clusters/alias"), Path.of("myriad"));
+
+        assertThat(output("status", "--name", "backup")).contains("Cluster backup: stopped");
+        assertThat(complaint("get", "kubeconfig", "--name", "backup")).contains("is a copy of 'myriad'");
+        assertThat(complaint("restart", "store", "--kill", "--name", "backup")).contains("is not running");
+        assertThat(complaint("delete", "cluster", "--name", "alias")).contains("is a link to cluster 'myriad'");
+        assertThat(myriad("stop", "--name", "backup")).as(err()).isZero();
+        assertThat(myriad("delete", "cluster", "--name", "backup")).as(err()).isZero();
+        assertThat(directory.resolve("home/clusters/backup")).doesNotExist();
+
+        assertThat(myriad("start", "--name", "twin")).as(err()).isZero();
+        assertThat(output("get", "kubeconfig", "--name", "twin")).contains("myriad-twin").doesNotContain(server);
+        assertThat(output("status", "--name", "twin")).contains("Cluster twin: running");
+        assertThat(myriad("delete", "cluster", "--name", "twin")).as(err()).isZero();
+
+        assertThat(original.isAlive()).isTrue();
+        assertThat(output("status")).contains("Cluster myriad: running");
+        assertThat(kubeconfig).content().contains("name: myriad-myriad", server).doesNotContain("twin");
+    }
+
+    private void copy(String name) throws Exception {
+        assertThat(
+                new ProcessBuilder("cp", "-pR", "myriad", name).directory(directory.resolve("home/clusters").toFile())
+                        .inheritIO().start().waitFor())
+                .isZero();
+    }
+
+    @Test
     void readsConfigurationFilesOnceSinceTheyMayBePipes() throws Exception {
         Path pipe = directory.resolve("rules");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).inheritIO().start().waitFor()).isZero();

@@ -46,6 +46,11 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         return "myriad-" + clusterName;
     }
 
+    /** The same cluster with another size and other ports. */
+    Cluster with(ClusterSize newSize, Ports newPorts) {
+        return new Cluster(name, newSize, listen, taint, newPorts, directory);
+    }
+
     /** All instances of all services, those that others depend on first. */
     public Stream<Component> components() {
         return Stream.of(ServiceKind.values()).flatMap(this::components);

@@ -25,6 +25,11 @@ public record ClusterDirectory(Path root) {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY = PosixFilePermissions
             .asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
+    /** The name of the cluster. */
+    public String name() {
+        return String.valueOf(root.getFileName());
+    }
+
     /** The cluster's settings and ports; a directory without it is not a cluster. */
     public Path state() {
         return root.resolve("cluster.yaml");

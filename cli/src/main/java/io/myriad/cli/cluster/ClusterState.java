@@ -33,13 +33,26 @@ import io.myriad.files.TextFile;
  *            counts the changes of what runs; the all-in-one process reports the one it has come to
  * @param restarts
  *            by instance, the generation that asked for its last restart
+ * @param origin
+ *            the name in the file; it differs from the cluster's while the directory is a copy that has never been started
  */
-public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map<String, Integer> restarts) {
+public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map<String, Integer> restarts,
+        String origin) {
     private static final String FORMAT = "state.myriad.io/v1";
 
     /** The state of a cluster on disk. */
     public ClusterState {
         restarts = Map.copyOf(restarts);
+    }
+
+    /** The state of a cluster that is no copy. */
+    public ClusterState(Cluster cluster, Path kubeconfig, int generation, Map<String, Integer> restarts) {
+        this(cluster, kubeconfig, generation, restarts, cluster.name());
+    }
+
+    /** Whether the directory was copied or renamed, so that its ports and kubeconfig files are still another cluster's. */
+    public boolean isCopy() {
+        return !origin.equals(cluster.name());
     }
 
     /** The next generation, with another cluster. */
@@ -111,11 +124,11 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
                     settings.put(setting, setting.check(value, file + ": " + setting.key()));
                 }
             }
-            Cluster cluster = new Cluster(required(values, "name", file), ClusterSize.of(settings),
+            Cluster cluster = new Cluster(directory.name(), ClusterSize.of(settings),
                     settings.getOrDefault(Setting.LISTEN, Setting.LISTEN.defaultValue()),
                     Boolean.parseBoolean(settings.getOrDefault(Setting.TAINT, "")), new Ports(ports), directory);
             return new ClusterState(cluster, Path.of(required(values, "kubeconfig", file)),
-                    Integer.parseInt(required(values, "generation", file)), restarts);
+                    Integer.parseInt(required(values, "generation", file)), restarts, required(values, "name", file));
         } catch (YAMLException | NumberFormatException e) {
             throw new UserError(file + " is damaged: " + e.getMessage(), e);
         }

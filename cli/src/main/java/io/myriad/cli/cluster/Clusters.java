@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -58,7 +60,17 @@ public final class Clusters {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(Files::isDirectory).map(entry -> entry.getFileName().toString()).sorted().toList();
+            return entries.filter(entry -> Files.isDirectory(entry) && !isAlias(entry))
+                    .map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    /** Whether an entry of the directory is a symbolic link to another one. */
+    private boolean isAlias(Path entry) {
+        try {
+            return Files.isSymbolicLink(entry) && directory.toRealPath().equals(entry.toRealPath().getParent());
+        } catch (IOException dangling) {
+            return false;
         }
     }
 
@@ -196,7 +208,35 @@ public final class Clusters {
         try (Lock allPorts = lock("")) {
             Ports ports = cluster.ports().withPortsFor(Cluster.components(size), cluster.listen(), takenPorts(),
                     random);
-            return new Cluster(cluster.name(), size, cluster.listen(), cluster.taint(), ports, cluster.directory());
+            return cluster.with(size, ports);
+        }
+    }
+
+    /**
+     * Makes a copied or renamed directory a cluster of its own. It gets new ports if another cluster has its ports.
+     *
+     * @throws UserError
+     *             if it needs new ports and has several store members, whose data contain each other's ports
+     */
+    public ClusterState adopt(ClusterState copy, RandomGenerator random) throws IOException {
+        Cluster cluster = copy.cluster();
+        try (Lock allPorts = lock("")) {
+            Optional<String> owner = states().stream().filter(other -> !other.isCopy()).map(ClusterState::cluster)
+                    .filter(other -> other.ports().overlap(cluster.ports())).map(Cluster::name).findFirst();
+            if (owner.isPresent() && cluster.size().stores() > 1) {
+                throw new UserError("cluster '" + cluster.name()
+                        + "' is a copy whose store members would connect to those of '"
+                        + owner.get() + "'. It can start once that one is deleted: myriad delete cluster --name "
+                        + owner.get());
+            }
+            ClusterState adopted = copy.with(owner.isEmpty()
+                    ? cluster
+                    : cluster.with(cluster.size(),
+                            Ports.none().withPortsFor(cluster.components(), cluster.listen(), takenPorts(), random)));
+            // First, so that an interrupted command leaves a copy and not a cluster with the original's address.
+            cluster.directory().pki().deleteKubeconfigs();
+            adopted.write();
+            return adopted;
         }
     }
 
@@ -213,14 +253,20 @@ public final class Clusters {
 
     private Set<Integer> takenPorts() throws IOException {
         Set<Integer> taken = new TreeSet<>();
+        states().forEach(state -> taken.addAll(state.cluster().ports().numbers().values()));
+        return taken;
+    }
+
+    private List<ClusterState> states() throws IOException {
+        List<ClusterState> states = new ArrayList<>();
         for (String name : names()) {
             try {
-                taken.addAll(ClusterState.read(directory(name)).cluster().ports().numbers().values());
+                states.add(ClusterState.read(directory(name)));
             } catch (UserError unreadable) {
                 // Another cluster's damage is no reason not to create this one; ports in use are noticed anyway.
             }
         }
-        return taken;
+        return states;
     }
 
     /**
@@ -229,9 +275,14 @@ public final class Clusters {
      * @param name
      *            the cluster; empty: the lock over all of them
      * @throws UserError
-     *             if another process has it
+     *             if another process has it, or the name is a link to another cluster
      */
     public Lock lock(String name) throws IOException {
+        Path root = directory(name).root();
+        if (!name.isEmpty() && isAlias(root)) {
+            throw new UserError(
+                    root + " is a link to cluster '" + root.toRealPath().getFileName() + "'; use that name");
+        }
         Path locks = Files.createDirectories(directory.resolveSibling("locks"));
         FileChannel channel = FileChannel.open(locks.resolve((name.isEmpty() ? "ports" : "cluster-" + name) + ".lock"),
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -182,6 +182,13 @@ public record Pki(Path directory) {
         ensureUser(request, clock, KeyPairs::generateRsa);
     }
 
+    /** Deletes the kubeconfig files, which name a server and a context, so that {@link #ensure} writes them anew. */
+    void deleteKubeconfigs() throws IOException {
+        for (Identity identity : Identity.values()) {
+            Files.deleteIfExists(kubeconfig(identity));
+        }
+    }
+
     /** Where the user's keys come from. */
     public interface KeySource {
         KeyPair keys() throws IOException;

@@ -3,6 +3,7 @@ package io.myriad.cli.cluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,11 @@ public record Ports(Map<String, Integer> numbers) {
             }
         });
         return new Ports(all);
+    }
+
+    /** Whether a port is among both. */
+    boolean overlap(Ports other) {
+        return !Collections.disjoint(numbers.values(), other.numbers.values());
     }
 
     /** So many ports of the loopback interface that nobody uses now. */

@@ -29,7 +29,7 @@ public record ProcessIdentity(long pid, String birth) {
     private static final int STATE_FIELD = 0;
     private static final int THREADS_FIELD = 17;
     private static final int START_TIME_FIELD = 19;
-    private static final long PS_LIMIT_SECONDS = 5;
+    private static final long COMMAND_LIMIT_SECONDS = 5;
 
     /** The process that a pid file names, empty if there is no such file. It may have ended. */
     public static Optional<ProcessIdentity> read(Path pidFile) throws IOException {
@@ -59,6 +59,19 @@ public record ProcessIdentity(long pid, String birth) {
     /** Whether this very process still runs. */
     public boolean isAlive() {
         return birthOf(pid).filter(birth::equals).isPresent();
+    }
+
+    /** Whether its working directory is known, exists, and is not this one. */
+    boolean runsOutside(Path directory) {
+        try {
+            Optional<Path> actual = HAS_PROC
+                    ? Optional.of(Files.readSymbolicLink(PROC.resolve(pid + "/cwd")))
+                    : output("lsof", "-a", "-d", "cwd", "-Fn", "-p", Long.toString(pid)).lines()
+                            .filter(line -> line.startsWith("n")).map(line -> Path.of(line.substring(1))).findFirst();
+            return actual.isPresent() && !Files.isSameFile(actual.get(), directory);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Asks the process to end (SIGTERM), if it still runs. */
@@ -123,10 +136,17 @@ public record ProcessIdentity(long pid, String birth) {
     }
 
     private static String ps(String column, long pid) throws IOException {
-        Process ps = new ProcessBuilder("ps", "-o", column, "-p", Long.toString(pid)).redirectErrorStream(true).start();
-        try (InputStream output = ps.getInputStream()) {
+        return output("ps", "-o", column, "-p", Long.toString(pid));
+    }
+
+    /** What a command prints; empty if it fails. */
+    private static String output(String... command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (InputStream output = process.getInputStream()) {
             String text = new String(output.readAllBytes(), UTF_8);
-            return ps.waitFor(PS_LIMIT_SECONDS, TimeUnit.SECONDS) && ps.exitValue() == 0 ? text.strip() : "";
+            return process.waitFor(COMMAND_LIMIT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0
+                    ? text.strip()
+                    : "";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "";

@@ -24,6 +24,9 @@ import io.myriad.files.TextFile;
  * prevents restarts, then the supervisor, the watchers and the processes are stopped, so that nothing is left even
  * after a crash of the supervisor.
  *
+ * <p>All of these processes have the run directory as their working directory. A pid file that names any other process
+ * was copied from a running cluster, and is ignored.
+ *
  * <p>The caller holds the cluster's lock.
  */
 public final class Supervisor {
@@ -82,10 +85,10 @@ public final class Supervisor {
             new ProcessBuilder("sh", "-c", "kill -USR1 " + supervisor.get().pid()).start();
             return;
         }
-        for (String name : namesWith(".pid")) {
-            // Left over by a machine that went down with everything; nothing of it is to be taken over.
-            if (process(name).isEmpty()) {
-                Files.deleteIfExists(runDirectory.resolve(name + ".pid"));
+        for (String file : pidFiles()) {
+            // Left over from a power failure, or copied: the script must not adopt these processes.
+            if (running(file).isEmpty()) {
+                Files.deleteIfExists(runDirectory.resolve(file));
             }
         }
         Path script = runDirectory.resolve(SCRIPT);
@@ -107,12 +110,17 @@ public final class Supervisor {
 
     /** The supervisor, if it runs. */
     public Optional<ProcessIdentity> supervisor() throws IOException {
-        return ProcessIdentity.readAlive(runDirectory.resolve("supervisor.pid"));
+        return running("supervisor.pid");
     }
 
     /** The process of this name, if it runs. */
     public Optional<ProcessIdentity> process(String name) throws IOException {
-        return ProcessIdentity.readAlive(runDirectory.resolve(name + ".pid"));
+        return running(name + ".pid");
+    }
+
+    private Optional<ProcessIdentity> running(String pidFile) throws IOException {
+        return ProcessIdentity.readAlive(runDirectory.resolve(pidFile))
+                .filter(process -> !process.runsOutside(runDirectory));
     }
 
     /** Whether any process, watcher or the supervisor runs. */
@@ -120,8 +128,8 @@ public final class Supervisor {
         if (!Files.isDirectory(runDirectory)) {
             return false;
         }
-        for (ProcessIdentity identity : everyone()) {
-            if (identity.isAlive()) {
+        for (String file : pidFiles()) {
+            if (running(file).isPresent()) {
                 return true;
             }
         }
@@ -147,7 +155,7 @@ public final class Supervisor {
         end(supervisor.stream().toList(), SHELL_GRACE);
         List<ProcessIdentity> watchers = new ArrayList<>();
         for (String name : namesWith(".watcher")) {
-            ProcessIdentity.readAlive(runDirectory.resolve(name + ".watcher")).ifPresent(watchers::add);
+            running(name + ".watcher").ifPresent(watchers::add);
         }
         end(watchers, SHELL_GRACE);
         for (List<String> group : order) {
@@ -222,14 +230,12 @@ public final class Supervisor {
         return exits;
     }
 
-    private List<ProcessIdentity> everyone() throws IOException {
-        List<ProcessIdentity> everyone = new ArrayList<>();
+    private List<String> pidFiles() throws IOException {
+        List<String> files = new ArrayList<>();
         for (String suffix : List.of(".pid", ".watcher")) {
-            for (String name : namesWith(suffix)) {
-                ProcessIdentity.read(runDirectory.resolve(name + suffix)).ifPresent(everyone::add);
-            }
+            namesWith(suffix).forEach(name -> files.add(name + suffix));
         }
-        return everyone;
+        return files;
     }
 
     private List<String> namesWith(String suffix) throws IOException {
