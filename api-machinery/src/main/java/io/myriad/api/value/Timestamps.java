@@ -20,6 +20,9 @@ public final class Timestamps {
     private static final int DAYS_PER_ERA = 146_097;
     private static final int DAYS_0000_TO_1970 = 719_468;
 
+    /** The longest {@code time.Duration} of Go, about 292 years. */
+    private static final long DURATION_SECONDS_MAX = Long.MAX_VALUE / 1_000_000_000;
+
     /** By the lowest bits of their seconds. Read and written without locks: a lost one is made again. */
     private static final @Nullable Instant[] RECENT = new Instant[1 << 10];
 
@@ -34,6 +37,14 @@ public final class Timestamps {
             RECENT[place] = time;
         }
         return time;
+    }
+
+    /**
+     * Limits a number of seconds from an int64 field, such as a grace period or a deadline, so that it can be added to a
+     * time or converted to nanoseconds without overflow.
+     */
+    public static long boundedSeconds(long seconds) {
+        return Math.clamp(seconds, -DURATION_SECONDS_MAX, DURATION_SECONDS_MAX);
     }
 
     /**

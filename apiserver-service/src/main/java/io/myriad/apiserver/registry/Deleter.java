@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.CachedObject;
 
@@ -200,7 +201,7 @@ final class Deleter {
         if (deadline != null) {
             return shorten(metadata, deadline, requested);
         }
-        metadata.deletionTimestamp(writes.now().plusSeconds(period));
+        metadata.deletionTimestamp(writes.now().plusSeconds(Timestamps.boundedSeconds(period)));
         metadata.deletionGracePeriodSeconds(period);
         if (metadata.generation() > 0) {
             metadata.generation(metadata.generation() + 1);
@@ -217,7 +218,8 @@ final class Deleter {
             return Mark.PENDING;
         }
         long period = requested;
-        Instant earlier = deadline.minusSeconds(standing).plusSeconds(period);
+        Instant earlier = deadline.minusSeconds(Timestamps.boundedSeconds(standing))
+                .plusSeconds(Timestamps.boundedSeconds(period));
         Instant now = writes.now().truncatedTo(ChronoUnit.SECONDS);
         if (earlier.isBefore(now)) {
             earlier = now;

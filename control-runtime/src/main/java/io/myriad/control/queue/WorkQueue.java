@@ -40,6 +40,9 @@ public final class WorkQueue<K> {
     /** While other keys wait, one key of low priority is taken in so many. */
     private static final int LOW_PRIORITY_TURN = 10;
 
+    /** Longer delays are shortened to this, so that due times can be compared by subtraction. */
+    private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
+
     private enum State {
         WAITING, WAITING_LOW, WORKING, WORKING_DIRTY;
 
@@ -364,7 +367,7 @@ public final class WorkQueue<K> {
         if (closed) {
             return;
         }
-        Delayed<K> entry = new Delayed<>(key, nanoTime.getAsLong() + delayNanos, sequence++);
+        Delayed<K> entry = new Delayed<>(key, nanoTime.getAsLong() + Math.min(delayNanos, DELAY_NANOS_MAX), sequence++);
         Delayed<K> known = delayedByKey.get(key);
         if (known != null) {
             if (known.dueNanos - entry.dueNanos <= 0) {

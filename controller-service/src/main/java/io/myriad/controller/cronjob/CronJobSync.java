@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.value.CronSchedule;
 import io.myriad.api.value.JsonValues;
+import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.loop.ApiErrors;
@@ -179,7 +180,7 @@ final class CronJobSync {
                 CronSchedule.parse(spec.path("schedule").asString(""), zone == null ? ZoneId.systemDefault() : zone),
                 last == null ? cronJob.meta().created() : last,
                 spec.hasNonNull("startingDeadlineSeconds")
-                        ? Duration.ofSeconds(spec.path("startingDeadlineSeconds").asLong(0))
+                        ? Duration.ofSeconds(Timestamps.boundedSeconds(spec.path("startingDeadlineSeconds").asLong(0)))
                         : null);
     }
 

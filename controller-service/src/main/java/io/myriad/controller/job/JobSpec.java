@@ -3,6 +3,8 @@ package io.myriad.controller.job;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.Timestamps;
+
 /**
  * What a Job asks for.
  *
@@ -27,7 +29,9 @@ record JobSpec(int parallelism, @Nullable Integer completions, boolean indexed, 
         return new JobSpec(spec.path("parallelism").asInt(1), number(spec, "completions"),
                 spec.path("completionMode").asString("").equals("Indexed"), spec.path("backoffLimit").asInt(6),
                 number(spec, "backoffLimitPerIndex"), number(spec, "maxFailedIndexes"),
-                spec.hasNonNull("activeDeadlineSeconds") ? spec.path("activeDeadlineSeconds").asLong(0) : null,
+                spec.hasNonNull("activeDeadlineSeconds")
+                        ? Timestamps.boundedSeconds(spec.path("activeDeadlineSeconds").asLong(0))
+                        : null,
                 spec.path("suspend").asBoolean(false),
                 spec.path("template").path("spec").path("restartPolicy").asString("").equals("OnFailure"),
                 spec.path("podReplacementPolicy").asString("").equals("Failed"),

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.value.Timestamps;
 
 /** Makes {@link JobPod}s of pods. Thread-safe. */
 final class JobPodReader {
@@ -91,7 +92,8 @@ final class JobPodReader {
         ObjectView metadata = pod.at("metadata");
         Instant deletion = PodReader.time(metadata.at("deletionTimestamp"));
         if (time == null && deletion != null) {
-            time = deletion.minusSeconds(metadata.at("deletionGracePeriodSeconds").integer());
+            time = deletion
+                    .minusSeconds(Timestamps.boundedSeconds(metadata.at("deletionGracePeriodSeconds").integer()));
         }
         Instant creation = PodReader.time(metadata.at("creationTimestamp"));
         return time != null ? time : creation != null ? creation : Instant.EPOCH;

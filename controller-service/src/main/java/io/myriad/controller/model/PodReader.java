@@ -14,6 +14,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
 
@@ -70,7 +71,7 @@ public final class PodReader implements Extractor<Pod> {
                 sidecarRestarts(spec, status),
                 integer(meta.at("annotations").at(DELETION_COST).text()), addresses(status),
                 networks.intern(network(spec, template.ports)), template.tolerations,
-                meta.at("deletionGracePeriodSeconds").integer(), disrupted,
+                Timestamps.boundedSeconds(meta.at("deletionGracePeriodSeconds").integer()), disrupted,
                 status.at("reason").text().equals("Evicted"), jobs.read(pod), claims(object.name(), spec),
                 ClaimingPod.of(pod));
     }

@@ -1,6 +1,7 @@
 package io.myriad.controller.model;
 
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.value.Timestamps;
 
 /**
  * A pod's toleration.
@@ -17,7 +18,7 @@ public record Toleration(String key, boolean exists, String value, String effect
         return new Toleration(toleration.at("key").text(),
                 toleration.at("operator").text().equals("Exists"), toleration.at("value").text(),
                 toleration.at("effect").text(), toleration.at("tolerationSeconds").isPresent()
-                        ? Math.max(0, toleration.at("tolerationSeconds").integer())
+                        ? Math.max(0, Timestamps.boundedSeconds(toleration.at("tolerationSeconds").integer()))
                         : -1);
     }
 

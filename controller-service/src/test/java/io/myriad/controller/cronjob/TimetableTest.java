@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.CronSchedule;
+import io.myriad.controller.model.Samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -56,5 +58,15 @@ class TimetableTest {
         assertThatThrownBy(() -> timetable("0 0 31 2 *", "2026-05-19T10:00:00Z", null)
                 .due(Instant.parse("2026-05-19T10:10:00Z")))
                 .hasMessage("time difference between two schedules is less than 1 second");
+    }
+
+    @Test
+    void acceptsTheLongestStartingDeadline() {
+        JsonNode tree = Samples
+                .json("{'spec':{'schedule':'0 * * * *','timeZone':'UTC','startingDeadlineSeconds':" + Long.MAX_VALUE
+                        + "},'status':{'lastScheduleTime':'2026-05-19T10:00:00Z'}}");
+
+        assertThat(CronJobSync.timetable(null, tree).due(Instant.parse("2026-05-19T11:30:00Z")).latest())
+                .isEqualTo("2026-05-19T11:00:00Z");
     }
 }

@@ -1,5 +1,6 @@
 package io.myriad.controller.job;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,5 +122,10 @@ class JobPlanTest {
 
         assertThat(job.spec.failurePolicy().judge(JobSample.pod("p", pod)))
                 .isEqualTo(new FailurePolicy.Verdict(action, message));
+    }
+
+    @Test
+    void theLongestActiveDeadlineIsNotExceeded() {
+        assertThat(new JobSample("'activeDeadlineSeconds':" + Long.MAX_VALUE, "", "R").outcome(60)).isNull();
     }
 }
