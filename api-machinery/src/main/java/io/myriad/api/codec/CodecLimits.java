@@ -1,9 +1,9 @@
 package io.myriad.api.codec;
 
 /** Limits on input that protect stack and heap. */
-final class CodecLimits {
+public final class CodecLimits {
     /** Objects and arrays within each other. Every reader here recurses, so this bounds the stack. */
-    static final int MAX_DEPTH = 500;
+    public static final int MAX_DEPTH = 500;
     /** Problems that strict decoding collects, as upstream. */
     static final int MAX_STRICT_PROBLEMS = 100;
 

@@ -1,6 +1,5 @@
 package io.myriad.api.codec;
 
-import java.io.ByteArrayInputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,8 +21,6 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -39,7 +36,7 @@ import io.myriad.api.schema.ObjectType;
  * events are used: no tag makes an object. Aliases are copied, up to a bound.
  */
 public final class YamlReader {
-    /** Values that aliases may add to a document. */
+    /** Values that aliases may add to a document, and entries that merge keys may copy. */
     private static final int MAX_ALIASED_VALUES = 100_000;
     /** Letters that aliases may add to a document: as many as the largest request has bytes. */
     private static final int MAX_ALIASED_LETTERS = 3 << 20;
@@ -52,12 +49,13 @@ public final class YamlReader {
     private final Map<String, JsonNode> anchors = new HashMap<>();
     private final List<String> problems = new ArrayList<>();
     private int aliasedValues;
+    private int mergedEntries;
     private long aliasedLetters;
 
     private YamlReader(byte[] yaml) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        parser = new ParserImpl(new StreamReader(new UnicodeReader(new ByteArrayInputStream(yaml))), options);
+        parser = new ParserImpl(new YamlInput(yaml), options);
     }
 
     /**
@@ -92,13 +90,15 @@ public final class YamlReader {
     }
 
     /**
-     * Reads the first document as {@link JsonReader#read} reads JSON; keys that occur twice are among the problems.
+     * Reads the first document as {@link JsonReader#read} reads JSON; keys that occur twice are among the problems. An
+     * empty document is an empty object.
      *
      * @throws StatusException 400 when the text is no YAML, no mapping, or a value has the wrong type
      */
     public static JsonReader.Parsed read(byte[] yaml, @Nullable ObjectType type) {
         return guarded(yaml, reader -> {
-            ObjectNode document = object(reader.nextDocument());
+            JsonNode first = reader.nextDocument();
+            ObjectNode document = first == null || first.isNull() ? NODES.objectNode() : object(first);
             if (type == null) {
                 return new JsonReader.Parsed(document, reader.problems);
             }
@@ -211,8 +211,12 @@ public final class YamlReader {
         return object;
     }
 
-    private static void merge(Map<String, JsonNode> into, JsonNode source, Mark at) {
+    private void merge(Map<String, JsonNode> into, JsonNode source, Mark at) {
         if (source instanceof ObjectNode object) {
+            mergedEntries += object.size();
+            if (mergedEntries > MAX_ALIASED_VALUES) {
+                throw failure(at, "document contains excessive aliasing");
+            }
             object.forEachEntry(into::putIfAbsent);
         } else if (source instanceof ArrayNode array) {
             for (JsonNode element : array) {

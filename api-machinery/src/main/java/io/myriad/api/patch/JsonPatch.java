@@ -1,6 +1,5 @@
 package io.myriad.api.patch;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +11,8 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -32,6 +33,8 @@ public final class JsonPatch {
     /** How many bytes of JSON the copy operations of one patch may add together. */
     public static final int MAX_COPIED_BYTES = 3 * 1024 * 1024;
 
+    /** An empty object takes two bytes of JSON and a hundred of heap. */
+    private static final int MAX_COPIED_CONTAINERS = 100_000;
     /** How messages about patches that do not fit begin. */
     public static final String REJECTED = "the server rejected our request due to an error in our request: ";
 
@@ -48,6 +51,7 @@ public final class JsonPatch {
 
     private JsonNode document;
     private long copiedBytes;
+    private long copiedContainers;
 
     private JsonPatch(JsonNode document) {
         this.document = document;
@@ -84,7 +88,23 @@ public final class JsonPatch {
         for (JsonNode operation : patch) {
             application.run(operation);
         }
+        requireDepth(application.document, CodecLimits.MAX_DEPTH);
         return application.document;
+    }
+
+    /** Returns the number of objects and lists in a value. Each {@code move} or {@code copy} can double its depth. */
+    private static int requireDepth(JsonNode value, int levels) {
+        if (!value.isContainer()) {
+            return 0;
+        }
+        if (levels == 0) {
+            throw PatchFailures.inapplicable("exceeded max depth of " + CodecLimits.MAX_DEPTH);
+        }
+        int containers = 1;
+        for (JsonNode element : value) {
+            containers += requireDepth(element, levels - 1);
+        }
+        return containers;
     }
 
     /** What strict field validation finds in a patch: members that no operation has. */
@@ -182,13 +202,19 @@ public final class JsonPatch {
         JsonNode value = get(source, "error in copy for from: '" + from + "'");
         String path = path(operation, "copy");
         Place target = place(path, "copy operation does not apply: doc is missing destination path: " + path);
-        JsonNode copy = value == null ? NullNode.getInstance() : value.deepCopy();
-        copiedBytes += copy.toString().getBytes(StandardCharsets.UTF_8).length;
+        JsonNode original = value == null ? NullNode.getInstance() : value;
+        copiedContainers += requireDepth(original, CodecLimits.MAX_DEPTH);
+        if (copiedContainers > MAX_COPIED_CONTAINERS) {
+            throw PatchFailures
+                    .inapplicable("Unable to complete the copy, the accumulated number of objects and lists is "
+                            + copiedContainers + ", exceeding the limit " + MAX_COPIED_CONTAINERS);
+        }
+        copiedBytes += JsonWriter.write(original).length;
         if (copiedBytes > MAX_COPIED_BYTES) {
             throw PatchFailures.inapplicable("Unable to complete the copy, the accumulated size increase of copy is "
                     + copiedBytes + ", exceeding the limit " + MAX_COPIED_BYTES);
         }
-        add(target, copy, "error while adding value during copy");
+        add(target, original.deepCopy(), "error while adding value during copy");
     }
 
     private void test(String path, @Nullable JsonNode expected) {

@@ -413,7 +413,7 @@ public final class Quantity implements Comparable<Quantity> {
         private static int exponent(String digits) {
             try {
                 int power = Integer.parseInt(digits);
-                if (Math.abs(power) <= MAX_EXPONENT) {
+                if (Math.abs((long) power) <= MAX_EXPONENT) {
                     return power;
                 }
             } catch (NumberFormatException notANumber) {

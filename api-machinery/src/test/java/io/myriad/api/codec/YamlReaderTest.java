@@ -2,8 +2,11 @@ package io.myriad.api.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -79,5 +82,22 @@ class YamlReaderTest {
         assertThat(parsed.problems()).containsExactly("line 5: key \"nodeName\" already set in map",
                 "unknown field \"spec.foo\"");
         assertThat(parsed.object().toString()).isEqualTo("{\"kind\":\"Pod\",\"spec\":{\"nodeName\":\"b\"}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', value = {"`a: %s`", "`a: '%s'`", "`a: \"%s\"`", "`a: |-%n  %s`"})
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void longScalarsTakeLinearTime(String format) {
+        String value = "x\uD83D\uDE00".repeat(3_000_000);
+        String yaml = format.replace("%n", "\n").replace("%s", value);
+        assertThat(YamlReader.read(yaml.getBytes(StandardCharsets.UTF_8)).path("a").stringValue().equals(value))
+                .isTrue();
+    }
+
+    @Test
+    void nestedMergesAreBounded() {
+        String entries = IntStream.range(0, 1_000).mapToObj(i -> "k" + i + ": 1").collect(Collectors.joining(","));
+        assertThatThrownBy(() -> read("{<<: ".repeat(200) + "{" + entries + "}".repeat(201)))
+                .hasMessageContaining("excessive aliasing");
     }
 }

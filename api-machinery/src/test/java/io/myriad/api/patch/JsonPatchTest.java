@@ -3,6 +3,7 @@ package io.myriad.api.patch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -137,5 +138,21 @@ class JsonPatchTest {
 
     private static JsonNode json(String text) {
         return JsonMapper.shared().readTree(text.replace('\'', '"'));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"move", "copy"})
+    void operationsCannotBuildUnboundedDepth(String operation) {
+        JsonMapper json = JsonMapper.shared();
+        JsonNode chain = json.readTree("{\"a\":".repeat(400) + "{}" + "}".repeat(400));
+        ArrayNode patch = json.createArrayNode();
+        for (int i = 0; i < 200; i++) {
+            patch.addObject().put("op", "add").put("path", "/next").set("value", chain);
+            patch.addObject().put("op", operation).put("from", "/deep").put("path", "/next" + "/a".repeat(401));
+            patch.addObject().put("op", "move").put("from", "/next").put("path", "/deep");
+        }
+        assertThatThrownBy(() -> JsonPatch.apply(json.readTree("{\"deep\": 1}"), patch)).isInstanceOfSatisfying(
+                StatusException.class, failure -> assertThat(failure.status().code()).isEqualTo(422))
+                .hasMessageContaining("exceeded max depth");
     }
 }

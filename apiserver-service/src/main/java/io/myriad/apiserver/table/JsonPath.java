@@ -18,6 +18,9 @@ import io.myriad.api.value.JsonValues;
 final class JsonPath {
     /** How many values one step may give; what is beyond is left out. */
     static final int MAX_VALUES = 10_000;
+    /** How many values one evaluation may visit. A path that needs more finds nothing. */
+    private static final int MAX_VISITS = 200_000;
+    private static final int COMPARED_CHARACTERS_PER_VISIT = 64;
 
     private sealed interface Step {}
 
@@ -62,109 +65,138 @@ final class JsonPath {
             names++;
         }
         JsonNode value = view.tree();
-        return value.isMissingNode() ? List.of() : find(value, steps.subList(names, steps.size()));
-    }
-
-    private List<JsonNode> find(JsonNode root) {
-        return find(root, steps);
-    }
-
-    private static List<JsonNode> find(JsonNode root, List<Step> steps) {
-        List<JsonNode> values = List.of(root);
-        for (Step step : steps) {
-            List<JsonNode> next = new ArrayList<>();
-            for (JsonNode value : values) {
-                walk(step, value, next);
-            }
-            values = next;
+        try {
+            return value.isMissingNode() ? List.of() : new Search().find(value, steps.subList(names, steps.size()));
+        } catch (TooManyVisitsException tooMuch) {
+            return List.of();
         }
-        return values;
     }
 
-    private static void walk(Step step, JsonNode value, List<JsonNode> out) {
-        switch (step) {
-            case Name name -> {
-                JsonNode field = value.get(name.name);
-                if (field != null) {
-                    add(out, field);
+    private static final class TooManyVisitsException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooManyVisitsException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** One evaluation of a path. */
+    private static final class Search {
+        private int visits;
+
+        private void visit(int count) {
+            visits += count;
+            if (visits > MAX_VISITS) {
+                throw new TooManyVisitsException();
+            }
+        }
+
+        List<JsonNode> find(JsonNode root, List<Step> steps) {
+            List<JsonNode> values = List.of(root);
+            for (Step step : steps) {
+                List<JsonNode> next = new ArrayList<>();
+                for (JsonNode value : values) {
+                    walk(step, value, next);
+                }
+                if (next.isEmpty()) {
+                    return next;
+                }
+                values = next;
+            }
+            return values;
+        }
+
+        private void walk(Step step, JsonNode value, List<JsonNode> out) {
+            visit(1);
+            switch (step) {
+                case Name name -> {
+                    JsonNode field = value.get(name.name);
+                    if (field != null) {
+                        add(out, field);
+                    }
+                }
+                case Wildcard wildcard -> value.forEach(element -> add(out, element));
+                case Descent descent -> descend(value, out);
+                case Element element -> {
+                    JsonNode found = value.isArray()
+                            ? value.get(element.index < 0 ? element.index + value.size() : element.index)
+                            : null;
+                    if (found != null) {
+                        add(out, found);
+                    }
+                }
+                case Slice slice -> slice(slice, value, out);
+                case Union union ->
+                    union.paths.forEach(path -> find(value, path.steps).forEach(found -> add(out, found)));
+                case Filter filter -> {
+                    if (value.isArray()) {
+                        value.forEach(element -> {
+                            if (holds(filter, element)) {
+                                add(out, element);
+                            }
+                        });
+                    }
                 }
             }
-            case Wildcard wildcard -> value.forEach(element -> add(out, element));
-            case Descent descent -> descend(value, out);
-            case Element element -> {
-                JsonNode found = value.isArray()
-                        ? value.get(element.index < 0 ? element.index + value.size() : element.index)
-                        : null;
-                if (found != null) {
-                    add(out, found);
-                }
-            }
-            case Slice slice -> slice(slice, value, out);
-            case Union union -> union.paths.forEach(path -> path.find(value).forEach(found -> add(out, found)));
-            case Filter filter -> {
-                if (value.isArray()) {
-                    value.forEach(element -> {
-                        if (holds(filter, element)) {
-                            add(out, element);
-                        }
-                    });
-                }
+        }
+
+        private void add(List<JsonNode> out, JsonNode value) {
+            visit(1);
+            if (out.size() < MAX_VALUES) {
+                out.add(value);
             }
         }
-    }
 
-    private static void add(List<JsonNode> out, JsonNode value) {
-        if (out.size() < MAX_VALUES) {
-            out.add(value);
+        private void descend(JsonNode value, List<JsonNode> out) {
+            visit(1);
+            if (value.isContainer() && !value.isEmpty()) {
+                add(out, value);
+                value.forEach(element -> descend(element, out));
+            }
+        }
+
+        private void slice(Slice slice, JsonNode value, List<JsonNode> out) {
+            int size = value.isArray() ? value.size() : 0;
+            int start = bound(slice.start, 0, size);
+            int end = bound(slice.end, size, size);
+            for (long i = Math.max(start, 0); i < Math.min(end, size); i += slice.step) {
+                add(out, value.get((int) i));
+            }
+        }
+
+        private static int bound(@Nullable Integer bound, int defaultValue, int size) {
+            return bound == null ? defaultValue : bound < 0 ? bound + size : bound;
+        }
+
+        private boolean holds(Filter filter, JsonNode element) {
+            visit(1);
+            List<JsonNode> left = find(element, filter.left.steps);
+            if (filter.operator == null) {
+                return !left.isEmpty();
+            }
+            List<JsonNode> right = filter.right != null ? find(element, filter.right.steps) : literal(filter);
+            if (left.size() != 1 || right.size() != 1 || left.getFirst().isContainer()) {
+                return false;
+            }
+            visit(left.getFirst().stringValue("").length() / COMPARED_CHARACTERS_PER_VISIT);
+            int order = JsonValues.compare(left.getFirst(), right.getFirst());
+            boolean comparable = left.getFirst().getNodeType() == right.getFirst().getNodeType();
+            return switch (filter.operator) {
+                case "==" -> order == 0;
+                case "!=" -> order != 0;
+                case "<" -> comparable && order < 0;
+                case "<=" -> comparable && order <= 0;
+                case ">" -> comparable && order > 0;
+                default -> comparable && order >= 0;
+            };
+        }
+
+        private static List<JsonNode> literal(Filter filter) {
+            return filter.literal == null ? List.of() : List.of(filter.literal);
         }
     }
 
-    private static void descend(JsonNode value, List<JsonNode> out) {
-        if (value.isContainer() && !value.isEmpty()) {
-            add(out, value);
-            value.forEach(element -> descend(element, out));
-        }
-    }
-
-    private static void slice(Slice slice, JsonNode value, List<JsonNode> out) {
-        int size = value.isArray() ? value.size() : 0;
-        int start = bound(slice.start, 0, size);
-        int end = bound(slice.end, size, size);
-        for (int i = Math.max(start, 0); i < Math.min(end, size); i += slice.step) {
-            add(out, value.get(i));
-        }
-    }
-
-    private static int bound(@Nullable Integer bound, int defaultValue, int size) {
-        return bound == null ? defaultValue : bound < 0 ? bound + size : bound;
-    }
-
-    private static boolean holds(Filter filter, JsonNode element) {
-        List<JsonNode> left = filter.left.find(element);
-        if (filter.operator == null) {
-            return !left.isEmpty();
-        }
-        List<JsonNode> right = filter.right != null ? filter.right.find(element) : literal(filter);
-        if (left.size() != 1 || right.size() != 1) {
-            return false;
-        }
-        int order = JsonValues.compare(left.getFirst(), right.getFirst());
-        boolean comparable = left.getFirst().getNodeType() == right.getFirst().getNodeType();
-        return switch (filter.operator) {
-            case "==" -> order == 0;
-            case "!=" -> order != 0;
-            case "<" -> comparable && order < 0;
-            case "<=" -> comparable && order <= 0;
-            case ">" -> comparable && order > 0;
-            default -> comparable && order >= 0;
-        };
-    }
-
-    private static List<JsonNode> literal(Filter filter) {
-        return filter.literal == null ? List.of() : List.of(filter.literal);
-    }
-
-    /** Recursive descent over the text of a path. */
+    /** Parses a path in linear time. A filter ends at the first {@code )]}, so filters do not nest. */
     private static final class Parser {
         private static final List<String> OPERATORS = List.of("==", "!=", "<=", ">=", "<", ">");
         private final String text;
@@ -221,7 +253,7 @@ final class JsonPath {
         }
 
         private Step subscript() {
-            int end = closing(position);
+            int end = closing("]", position);
             String content = text.substring(position + 1, end);
             position = end + 1;
             List<String> parts = splitOutsideQuotes(content);
@@ -263,28 +295,15 @@ final class JsonPath {
         }
 
         private Step filter() {
-            int end = text.indexOf(")]", position);
-            int quoted = end;
-            while (end >= 0 && insideQuotes(text.substring(position + 3, end))) {
-                quoted = end + 1;
-                end = text.indexOf(")]", quoted);
-            }
-            if (end < 0) {
-                throw malformed();
-            }
+            int end = closing(")]", position + 3);
             String content = text.substring(position + 3, end);
             position = end + 2;
-            for (int i = 0; i < content.length(); i++) {
-                if (!insideQuotes(content.substring(0, i))) {
-                    for (String operator : OPERATORS) {
-                        if (content.startsWith(operator, i)) {
-                            return comparison(content.substring(0, i), operator,
-                                    content.substring(i + operator.length()));
-                        }
-                    }
-                }
+            int at = indexOutsideQuotes(content, OPERATORS, 0);
+            if (at < 0) {
+                return new Filter(compile(content.strip()), null, null, null);
             }
-            return new Filter(compile(content.strip()), null, null, null);
+            String operator = OPERATORS.stream().filter(one -> content.startsWith(one, at)).findFirst().orElseThrow();
+            return comparison(content.substring(0, at), operator, content.substring(at + operator.length()));
         }
 
         private Step comparison(String left, String operator, String right) {
@@ -306,19 +325,21 @@ final class JsonPath {
                 return nodes.booleanNode(value.equals("true"));
             }
             try {
-                return value.contains(".")
-                        ? nodes.numberNode(Double.parseDouble(value))
-                        : nodes.numberNode(Long.parseLong(value));
+                if (!value.contains(".")) {
+                    return nodes.numberNode(Long.parseLong(value));
+                }
+                double number = Double.parseDouble(value);
+                if (Double.isInfinite(number)) {
+                    throw malformed();
+                }
+                return nodes.numberNode(number);
             } catch (NumberFormatException wrong) {
                 throw malformed();
             }
         }
 
-        private int closing(int from) {
-            int end = text.indexOf(']', from);
-            while (end >= 0 && insideQuotes(text.substring(from, end))) {
-                end = text.indexOf(']', end + 1);
-            }
+        private int closing(String bracket, int from) {
+            int end = indexOutsideQuotes(text, List.of(bracket), from);
             if (end < 0) {
                 throw malformed();
             }
@@ -328,30 +349,32 @@ final class JsonPath {
         private static List<String> splitOutsideQuotes(String content) {
             List<String> parts = new ArrayList<>();
             int start = 0;
-            for (int i = 0; i < content.length(); i++) {
-                if (content.charAt(i) == ',' && !insideQuotes(content.substring(start, i))) {
-                    parts.add(content.substring(start, i));
-                    start = i + 1;
-                }
+            for (int end; (end = indexOutsideQuotes(content, List.of(","), start)) >= 0; start = end + 1) {
+                parts.add(content.substring(start, end));
             }
             parts.add(content.substring(start));
             return parts;
         }
 
-        /** Whether a quote that opens in this text is still open at its end. */
-        private static boolean insideQuotes(String prefix) {
+        /** The first position of any of the tokens that is not within quotes, or -1. */
+        private static int indexOutsideQuotes(String content, List<String> tokens, int from) {
             char open = 0;
-            for (int i = 0; i < prefix.length(); i++) {
-                char c = prefix.charAt(i);
-                if (open != 0 && c == '\\') {
-                    i++;
-                } else if (open == 0 && isQuote(c)) {
+            for (int i = from; i < content.length(); i++) {
+                char c = content.charAt(i);
+                if (open != 0) {
+                    i += c == '\\' ? 1 : 0;
+                    open = c == open ? 0 : open;
+                } else if (isQuote(c)) {
                     open = c;
-                } else if (c == open) {
-                    open = 0;
+                } else {
+                    for (String token : tokens) {
+                        if (content.startsWith(token, i)) {
+                            return i;
+                        }
+                    }
                 }
             }
-            return open != 0;
+            return -1;
         }
 
         private static boolean isQuote(char c) {

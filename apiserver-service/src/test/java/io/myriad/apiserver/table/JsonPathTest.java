@@ -1,6 +1,9 @@
 package io.myriad.apiserver.table;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,5 +54,29 @@ class JsonPathTest {
             many.add(i);
         }
         assertThat(JsonPath.compile(".many[*]").find(ObjectView.of(object))).hasSize(JsonPath.MAX_VALUES);
+    }
+
+    @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void parsesLongPathsInLinearTime() {
+        String name = "a".repeat(1_000_000);
+        for (String path : List.of(".list[?(@." + name + "==1)]", ".list[?(@.t=='" + ")]".repeat(500_000) + "')]",
+                ".a['" + "],".repeat(500_000) + "']")) {
+            assertThat(JsonPath.compile(path).find(ObjectView.of(OBJECT))).isEmpty();
+        }
+        assertThatThrownBy(() -> JsonPath.compile("[?(@".repeat(100_000) + ")]".repeat(100_000)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPathThatVisitsTooMuchFindsNothing() {
+        ObjectNode object = JsonMapper.shared().createObjectNode();
+        ObjectNode inner = object;
+        for (int i = 0; i < 400; i++) {
+            inner = inner.putObject("a");
+        }
+        assertThat(JsonPath.compile("..a".repeat(300)).find(ObjectView.of(object))).isEmpty();
+        assertThat(JsonPath.compile(".plain[1::2147483647]").find(ObjectView.of(OBJECT))).hasSize(1);
     }
 }
