@@ -9,6 +9,11 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -27,6 +32,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.LocalInformer;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
@@ -43,6 +49,8 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
     private static final Logger log = LoggerFactory.getLogger(Aggregator.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+    /** For all requests to one server, including their bodies. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(15);
     /** The name of a gauge and of a counter, as upstream has them. */
     private static final String UNAVAILABLE = "aggregator_unavailable_apiservice";
 
@@ -96,37 +104,35 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     }
 
     private void run() {
-        boolean again = false;
+        boolean idle = true;
         try {
             while (true) {
-                if (again) {
-                    changed.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                } else {
+                if (idle) {
                     changed.acquire();
+                } else {
+                    changed.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 }
                 changed.drainPermits();
-                try {
-                    again = refresh();
-                } catch (StatusException failure) {
-                    log.warn("Failed to update APIServices, retrying: {}", failure.getMessage());
-                    again = true;
-                }
+                idle = Isolated.test(log, "update APIServices, retrying", this::refresh);
             }
         } catch (InterruptedException closed) {
             log.debug("APIServices are no longer followed");
         }
     }
 
-    /** Asks all extension servers; returns whether there are any. */
+    /** Asks all extension servers; returns whether nothing needs to be checked periodically. */
     private boolean refresh() throws InterruptedException {
         Map<String, Extension> before = new HashMap<>();
         extensions.all().forEach(extension -> before.put(extension.api().name(), extension));
         List<Extension> found = new ArrayList<>();
         Map<ObjectNode, Check> checks = new IdentityHashMap<>();
         Map<Tags, Number> shown = new HashMap<>();
-        for (ObjectNode apiService : lookup.select(API_SERVICES, "", "", "")) {
+        List<ObjectNode> apiServices = lookup.select(API_SERVICES, "", "", "");
+        Map<ExtensionApi, Check> results = checkAll(
+                apiServices.stream().map(ExtensionApi::of).filter(Objects::nonNull).toList());
+        for (ObjectNode apiService : apiServices) {
             ExtensionApi api = ExtensionApi.of(apiService);
-            Check check = api == null ? null : check(api);
+            Check check = api == null ? null : results.get(api);
             Tags name = Tags.of("name", apiService.path("metadata").path("name").asString(""));
             shown.put(name, check == null || check.available ? 0 : 1);
             if (api == null || check == null) {
@@ -151,8 +157,23 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
             extensions = now;
         }
         // Who reads that an API is available may use it at once.
-        checks.forEach(this::report);
-        return any;
+        checks.forEach((apiService, check) -> Isolated.run(log,
+                "update the status of APIService " + apiService.path("metadata").path("name").asString(""),
+                () -> report(apiService, check)));
+        return !any;
+    }
+
+    /** Checks servers concurrently, so that one that fails or stalls does not affect the others. */
+    private Map<ExtensionApi, Check> checkAll(List<ExtensionApi> apis) throws InterruptedException {
+        Map<ExtensionApi, Check> results = new ConcurrentHashMap<>();
+        List<Callable<Boolean>> tasks = apis.stream().<Callable<Boolean>>map(api -> () -> Isolated.run(log,
+                "check APIService " + api.name(), () -> results.put(api, check(api)))).toList();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(tasks, CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        apis.forEach(api -> results.putIfAbsent(api,
+                Check.failed("FailedDiscoveryCheck", "failing or missing response from " + api.server().url())));
+        return results;
     }
 
     private Check check(ExtensionApi api) throws InterruptedException {

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ServerKeys;
 
@@ -68,12 +69,8 @@ public final class ConnectionBalance implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> attempt(() -> turn(connections)), 0, TURN_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (StatusException failure) {
-            LOG.warn("Failed to compare connections with other API servers: {}", failure.getMessage());
-        }
+    private static void attempt(Isolated.Step step) {
+        Isolated.run(LOG, "compare connections with other API servers", step);
     }
 
     void turn(Connections connections) {

@@ -13,11 +13,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.StatusException;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ServerKeys;
@@ -71,13 +71,8 @@ public final class ServerEndpoints implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> attempt(this::renew), 0, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (StatusException failure) {
-            log.warn("Failed to update the endpoints of service \"kubernetes\": {}",
-                    failure.getMessage());
-        }
+    private static void attempt(Isolated.Step step) {
+        Isolated.run(log, "update the endpoints of service \"kubernetes\"", step);
     }
 
     void renew() {

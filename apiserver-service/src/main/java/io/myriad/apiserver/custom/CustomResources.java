@@ -107,11 +107,15 @@ public final class CustomResources implements AutoCloseable {
 
     private synchronized void changed(Definition definition) {
         definitions.put(definition.name(), definition);
-        settle(definition);
-        if (definition.isDeleting() && definition.hasCleanupFinalizer()) {
-            ServedDefinition now = served.get(definition.name());
-            cleanup.start(definition, now == null || now.resources().isEmpty() ? null : now.resources().getFirst(),
-                    source);
+        try {
+            settle(definition);
+        } finally {
+            // A definition that cannot be served can still be deleted.
+            if (definition.isDeleting() && definition.hasCleanupFinalizer()) {
+                ServedDefinition now = served.get(definition.name());
+                cleanup.start(definition, now == null || now.resources().isEmpty() ? null : now.resources().getFirst(),
+                        source);
+            }
         }
     }
 

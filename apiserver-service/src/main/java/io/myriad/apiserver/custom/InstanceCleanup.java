@@ -20,6 +20,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.FieldValidation;
 import io.myriad.apiserver.registry.Registry;
@@ -64,24 +65,27 @@ public final class InstanceCleanup implements AutoCloseable {
      */
     void start(Definition definition, @Nullable ServedResource resource, ServedResource definitions) {
         running.computeIfAbsent(definition.name(), name -> Thread.ofVirtual().name("cleanup-" + name).start(() -> {
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    if (resource != null) {
-                        empty(resource);
-                    }
-                    release(definition, definitions);
-                    return;
-                } catch (StatusException failure) {
-                    if (!running.containsKey(name)) {
-                        return;
-                    }
-                    log.warn("Failed to delete the instances of {}, retrying: {}", name, failure.getMessage());
-                    LockSupport.parkNanos(RETRY_NANOS);
-                } catch (InterruptedException stopped) {
-                    return;
-                }
+            while (!Thread.currentThread().isInterrupted()
+                    && !Isolated.run(log, "delete the instances of " + name + ", retrying",
+                            () -> cleanUp(definition, resource, definitions))) {
+                LockSupport.parkNanos(RETRY_NANOS);
             }
         }));
+    }
+
+    private void cleanUp(Definition definition, @Nullable ServedResource resource, ServedResource definitions)
+            throws InterruptedException {
+        try {
+            if (resource != null) {
+                empty(resource);
+            }
+            release(definition, definitions);
+        } catch (StatusException failure) {
+            // The storage of a definition that is gone fails, which is of no interest.
+            if (running.containsKey(definition.name())) {
+                throw failure;
+            }
+        }
     }
 
     private void empty(ServedResource resource) throws InterruptedException {

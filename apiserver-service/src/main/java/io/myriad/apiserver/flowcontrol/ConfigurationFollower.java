@@ -23,6 +23,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.LocalInformer;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
@@ -75,7 +76,8 @@ public final class ConfigurationFollower implements AutoCloseable {
     public Future<Void> start() {
         informers.forEach(LocalInformer::start);
         thread.start();
-        timer.scheduleWithFixedDelay(control::divideSeats, DIVISION_SECONDS, DIVISION_SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "divide seats", control::divideSeats), DIVISION_SECONDS,
+                DIVISION_SECONDS, TimeUnit.SECONDS);
         return configured;
     }
 
@@ -84,11 +86,7 @@ public final class ConfigurationFollower implements AutoCloseable {
             while (true) {
                 changed.acquire();
                 changed.drainPermits();
-                try {
-                    update();
-                } catch (StatusException failure) {
-                    log.warn("Failed to follow FlowSchemas, retrying: {}",
-                            failure.getMessage());
+                if (!Isolated.test(log, "follow FlowSchemas, retrying", this::update)) {
                     changed.release();
                     TimeUnit.NANOSECONDS.sleep(RETRY_PAUSE.toNanos());
                 }
@@ -98,7 +96,8 @@ public final class ConfigurationFollower implements AutoCloseable {
         }
     }
 
-    private void update() {
+    /** Returns whether the status of all FlowSchemas is up to date. */
+    private boolean update() {
         List<ObjectNode> allLevels = lookup.select(LEVELS, "", "", "");
         List<ObjectNode> schemas = lookup.select(SCHEMAS, "", "", "");
         control.configure(FlowConfiguration.of(schemas, allLevels));
@@ -106,14 +105,21 @@ public final class ConfigurationFollower implements AutoCloseable {
         // Mandatory ones count as there even while somebody has deleted them.
         Set<String> levels = new HashSet<>(FlowConfiguration.MANDATORY);
         allLevels.forEach(level -> levels.add(FlowConfiguration.name(level)));
+        boolean complete = true;
         for (ObjectNode schema : schemas) {
-            String level = schema.path("spec").path("priorityLevelConfiguration").path("name").asString("");
-            ObjectNode wanted = condition(level, levels.contains(level));
-            // The list may be older than what was last written here.
-            if (!isSaid(wanted, schema)
-                    && !isSaid(wanted, lookup.current(SCHEMAS, "", FlowConfiguration.name(schema)))) {
-                apply(FlowConfiguration.name(schema), wanted);
-            }
+            complete &= Isolated.run(log, "update the status of FlowSchema " + FlowConfiguration.name(schema),
+                    () -> updateStatus(schema, levels));
+        }
+        return complete;
+    }
+
+    private void updateStatus(ObjectNode schema, Set<String> levels) {
+        String level = schema.path("spec").path("priorityLevelConfiguration").path("name").asString("");
+        ObjectNode wanted = condition(level, levels.contains(level));
+        // The list may be older than what was last written here.
+        if (!isSaid(wanted, schema)
+                && !isSaid(wanted, lookup.current(SCHEMAS, "", FlowConfiguration.name(schema)))) {
+            apply(FlowConfiguration.name(schema), wanted);
         }
     }
 

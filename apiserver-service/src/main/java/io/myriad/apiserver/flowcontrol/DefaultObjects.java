@@ -17,6 +17,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -43,13 +44,8 @@ public final class DefaultObjects implements AutoCloseable {
 
     /** Begins, and goes on in the background. */
     public void start() {
-        timer.scheduleWithFixedDelay(() -> {
-            try {
-                restore();
-            } catch (StatusException failure) {
-                log.warn("Failed to restore default FlowSchemas, retrying: {}", failure.getMessage());
-            }
-        }, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "restore default FlowSchemas", this::restore), 0,
+                INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     void restore() {
@@ -58,7 +54,8 @@ public final class DefaultObjects implements AutoCloseable {
         for (ObjectNode wanted : Bootstrap.objects(FlowConfiguration.GROUP)) {
             boolean isSchema = wanted.path("kind").asString("").equals("FlowSchema");
             (isSchema ? schemas : levels).add(FlowConfiguration.name(wanted));
-            restore(isSchema ? ConfigurationFollower.SCHEMAS : ConfigurationFollower.LEVELS, wanted);
+            Isolated.run(log, "restore " + wanted.path("kind").asString("") + " " + FlowConfiguration.name(wanted),
+                    () -> restore(isSchema ? ConfigurationFollower.SCHEMAS : ConfigurationFollower.LEVELS, wanted));
         }
         deleteOthers(ConfigurationFollower.SCHEMAS, schemas);
         deleteOthers(ConfigurationFollower.LEVELS, levels);
@@ -102,7 +99,8 @@ public final class DefaultObjects implements AutoCloseable {
             String name = FlowConfiguration.name(object);
             if (!names.contains(name) && TRUE
                     .contains(object.path("metadata").path("annotations").path(AUTO_UPDATE).asString(""))) {
-                unless(StatusReason.NOT_FOUND, () -> writer.delete(resource, "", name));
+                Isolated.run(log, "delete " + resource.resource() + " " + name,
+                        () -> unless(StatusReason.NOT_FOUND, () -> writer.delete(resource, "", name)));
             }
         }
     }

@@ -1,12 +1,15 @@
 package io.myriad.apiserver.flowcontrol;
 
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,6 +19,7 @@ import io.myriad.apiserver.flowcontrol.FlowSchema.PathRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.ResourceRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.Rule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.Subject;
+import io.myriad.apiserver.isolation.Isolated;
 
 /**
  * All flow schemas and priority levels.
@@ -27,29 +31,32 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
     /** Requests go there that match nothing else, or are always served: these exist even if somebody has deleted them. */
     static final List<String> MANDATORY = List.of("exempt", "catch-all");
 
+    private static final Logger log = LoggerFactory.getLogger(FlowConfiguration.class);
     static final String GROUP = "flowcontrol.apiserver.k8s.io";
     private static final List<String> ANY = List.of("*");
     private static final List<String> READING = List.of("get", "list", "watch");
 
     /** The configuration of a cluster with these objects. Schemas without a priority level have no effect. */
     static FlowConfiguration of(Collection<ObjectNode> schemas, Collection<ObjectNode> levels) {
-        List<PriorityLevelConfiguration> allLevels = withMandatory("prioritylevelconfigurations", levels).stream()
-                .map(PriorityLevelConfiguration::of).toList();
+        List<PriorityLevelConfiguration> allLevels = read("prioritylevelconfigurations", levels,
+                PriorityLevelConfiguration::of);
         Set<String> names = allLevels.stream().map(PriorityLevelConfiguration::name).collect(Collectors.toSet());
-        List<FlowSchema> allSchemas = withMandatory("flowschemas", schemas).stream().map(FlowSchema::of)
+        List<FlowSchema> allSchemas = read("flowschemas", schemas, FlowSchema::of).stream()
                 .filter(schema -> names.contains(schema.level())).sorted(FlowSchema.ORDER).toList();
         int last = allSchemas.stream().map(FlowSchema::name).toList().indexOf("catch-all");
         return new FlowConfiguration(allSchemas.subList(0, last + 1), allLevels);
     }
 
-    private static List<ObjectNode> withMandatory(String resource, Collection<ObjectNode> objects) {
-        List<ObjectNode> all = new ArrayList<>(objects);
-        for (String name : MANDATORY) {
-            if (objects.stream().noneMatch(object -> name(object).equals(name))) {
-                all.add(Bootstrap.object(resource, name));
-            }
+    /** Leaves out objects that cannot be read, and adds the mandatory ones that are missing. */
+    private static <T> List<T> read(String resource, Collection<ObjectNode> objects, Function<ObjectNode, T> reader) {
+        Map<String, T> read = new LinkedHashMap<>();
+        for (ObjectNode object : objects) {
+            Isolated.run(log, "read " + resource + " " + name(object),
+                    () -> read.put(name(object), reader.apply(object)));
         }
-        return all;
+        MANDATORY
+                .forEach(name -> read.computeIfAbsent(name, missing -> reader.apply(Bootstrap.object(resource, name))));
+        return List.copyOf(read.values());
     }
 
     static String name(JsonNode object) {

@@ -15,6 +15,9 @@ import tools.jackson.databind.JsonNode;
  */
 record PriorityLevelConfiguration(String name, String uid, boolean exempt, int shares, int lendablePercent,
         @Nullable Integer borrowingLimitPercent, @Nullable Queuing queuing) {
+    /** Validation accepts ten million queues, which would fill the heap at every start. */
+    static final int MAX_QUEUES = 4_096;
+
     /**
      * Queues of waiting requests.
      *
@@ -31,7 +34,7 @@ record PriorityLevelConfiguration(String name, String uid, boolean exempt, int s
         JsonNode settings = spec.path(exempt ? "exempt" : "limited");
         JsonNode borrowing = settings.path("borrowingLimitPercent");
         JsonNode queuing = settings.path("limitResponse").path("queuing");
-        int queues = Math.max(1, queuing.path("queues").asInt(64));
+        int queues = Math.clamp(queuing.path("queues").asInt(64), 1, MAX_QUEUES);
         return new PriorityLevelConfiguration(metadata.path("name").asString(""), metadata.path("uid").asString(""),
                 exempt, settings.path("nominalConcurrencyShares").asInt(exempt ? 0 : 30),
                 settings.path("lendablePercent").asInt(0), borrowing.isNumber() ? borrowing.asInt() : null,

@@ -10,6 +10,8 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.apiserver.isolation.Isolated;
+
 /**
  * Measures the load of the server, and keeps it from falling: above one threshold requests are refused, above a higher
  * one connections are closed too, some each time. Thread-safe.
@@ -37,13 +39,13 @@ final class OverloadGuard implements AutoCloseable {
      */
     void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops, IntSupplier heapPercent,
             Consumer<Boolean> closing) {
-        timer.scheduleWithFixedDelay(() -> {
+        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "measure the load", () -> {
             queue.probe();
             loops.forEach(StandingDelay::probe);
             measured(new Load(buffersPercent.getAsInt(), queue.millis(),
                     loops.stream().mapToLong(StandingDelay::millis).max().orElse(0), heapPercent.getAsInt()));
             closing.accept(load.exceeds(CLOSING));
-        }, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        }), INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void measured(Load now) {

@@ -1,24 +1,28 @@
 package io.myriad.apiserver.storage;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.api.StatusException;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.apiserver.isolation.Isolated;
 
 /**
  * An informer inside the API server: lists and watches a resource and passes every change to a handler, in order for
  * each object. The handler is called by one virtual thread and needs no locks. After a broken watch the informer
- * lists again and reports objects that disappeared in the meantime.
+ * lists again and reports objects that disappeared in the meantime. If the handler fails for an object, the others
+ * are still delivered, and that one is retried with backoff.
  */
 public final class LocalInformer implements AutoCloseable {
     /** Receives objects. Called by one thread at a time. */
@@ -45,10 +49,16 @@ public final class LocalInformer implements AutoCloseable {
         }
     }
 
-    private record Key(String namespace, String name) {}
+    private record Key(String namespace, String name) {
+        @Override
+        public String toString() {
+            return namespace.isEmpty() ? name : namespace + "/" + name;
+        }
+    }
 
     private static final Logger log = LoggerFactory.getLogger(LocalInformer.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+    private static final Duration MAX_RETRY_PAUSE = Duration.ofMinutes(1);
     private static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""));
 
     private final String resource;
@@ -58,6 +68,10 @@ public final class LocalInformer implements AutoCloseable {
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private final Thread thread;
     private final Set<Key> known = new HashSet<>();
+    /** The latest notification of each object for which the handler has failed. */
+    private final Map<Key, Isolated.Step> failed = new HashMap<>();
+    private long retryPauseNanos = RETRY_PAUSE.toNanos();
+    private long retryAtNanos;
     private volatile boolean closed;
 
     /**
@@ -85,11 +99,7 @@ public final class LocalInformer implements AutoCloseable {
 
     private void run() {
         while (!closed) {
-            try {
-                follow(list());
-            } catch (StatusException failure) {
-                log.warn("Failed to list or watch {}, retrying: {}", resource, failure.getMessage());
-            }
+            Isolated.run(log, "list or watch " + resource + ", retrying", () -> follow(list()));
             if (!closed) {
                 LockSupport.parkNanos(RETRY_PAUSE.toNanos());
             }
@@ -116,9 +126,11 @@ public final class LocalInformer implements AutoCloseable {
                 false);
         try (WatchCursor cursor = storage.watch(query, ready::release)) {
             while (!closed) {
+                retryIfDue();
                 WatchCursor.Event event = cursor.poll();
                 if (event == null) {
-                    ready.acquire();
+                    ready.tryAcquire(failed.isEmpty() ? Long.MAX_VALUE : retryAtNanos - System.nanoTime(),
+                            TimeUnit.NANOSECONDS);
                     ready.drainPermits();
                 } else if (!handle(event)) {
                     return;
@@ -152,13 +164,32 @@ public final class LocalInformer implements AutoCloseable {
     }
 
     private void changed(CachedObject object) {
-        known.add(new Key(object.namespace(), object.name()));
-        handler.changed(object);
+        Key key = new Key(object.namespace(), object.name());
+        known.add(key);
+        deliver(key, () -> handler.changed(object));
     }
 
     private void removed(String namespace, String name) {
-        known.remove(new Key(namespace, name));
-        handler.removed(namespace, name);
+        Key key = new Key(namespace, name);
+        known.remove(key);
+        deliver(key, () -> handler.removed(namespace, name));
+    }
+
+    private void deliver(Key key, Isolated.Step notification) {
+        if (closed || Isolated.run(log, "process " + resource + " " + key + ", retrying", notification)) {
+            failed.remove(key);
+        } else if (failed.put(key, notification) == null) {
+            retryPauseNanos = RETRY_PAUSE.toNanos();
+            retryAtNanos = System.nanoTime() + retryPauseNanos;
+        }
+    }
+
+    private void retryIfDue() {
+        if (!failed.isEmpty() && System.nanoTime() - retryAtNanos >= 0) {
+            Map.copyOf(failed).forEach(this::deliver);
+            retryPauseNanos = Math.min(2 * retryPauseNanos, MAX_RETRY_PAUSE.toNanos());
+            retryAtNanos = System.nanoTime() + retryPauseNanos;
+        }
     }
 
     /** Stops following. */

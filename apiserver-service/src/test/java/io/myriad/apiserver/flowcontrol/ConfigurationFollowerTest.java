@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ class ConfigurationFollowerTest {
             new SimpleMeterRegistry());
     private final BlockingQueue<ObjectNode> applied = new LinkedBlockingQueue<>();
 
+    private final AtomicBoolean failNextList = new AtomicBoolean();
+
     private ObjectStorage storage(String kind) {
         return store.storage(kind, new JsonIndexer(requireNonNull(
                 Schema.builtin().kind(new GroupVersionKind("flowcontrol.apiserver.k8s.io", "v1", kind))), Map.of()));
@@ -68,6 +71,9 @@ class ConfigurationFollowerTest {
 
         @Override
         public List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value) {
+            if (failNextList.getAndSet(false)) {
+                throw new StackOverflowError();
+            }
             return (resource.equals(ConfigurationFollower.SCHEMAS) ? schemas : levels)
                     .list(new ObjectStorage.ListQuery(
                             new Selection("", LabelSelector.everything(), FieldSelector.everything()), "0",
@@ -94,6 +100,9 @@ class ConfigurationFollowerTest {
 
         @Override
         public void applyStatus(GroupVersionResource resource, ObjectNode part, String manager) {
+            if (FlowConfiguration.name(part).equals("bad")) {
+                throw new StackOverflowError();
+            }
             applied.add(part);
         }
 
@@ -139,5 +148,24 @@ class ConfigurationFollowerTest {
                 found = next();
             }
         }
+    }
+
+    @Test
+    void errorsDoNotEndTheLoopOrAffectOtherSchemas() throws Exception {
+        schemas.create("", "bad", "{\"metadata\":{\"name\":\"bad\"}}".getBytes(StandardCharsets.UTF_8), 0);
+        schemas.create("", "s", schema("gold", "{}"), 0);
+        failNextList.set(true);
+        try (ConfigurationFollower conditions = new ConfigurationFollower(control, schemas, levels, lookup, writer,
+                InstantSource.system())) {
+            conditions.start().get(20, TimeUnit.SECONDS);
+            assertThat(next().path("reason").asString()).isEqualTo("NotFound");
+        }
+    }
+
+    @Test
+    void theNumberOfQueuesIsBounded() {
+        PriorityLevelConfiguration level = PriorityLevelConfiguration.of(JsonMapper.shared().readTree("""
+                {"spec": {"limited": {"limitResponse": {"queuing": {"queues": 10000000, "handSize": 2}}}}}"""));
+        assertThat(requireNonNull(level.queuing()).queues()).isEqualTo(PriorityLevelConfiguration.MAX_QUEUES);
     }
 }

@@ -23,6 +23,7 @@ class DefaultObjectsTest {
 
     private final Map<String, ObjectNode> objects = new TreeMap<>();
     private final List<String> writes = new ArrayList<>();
+    private String failing = "";
 
     private static String key(GroupVersionResource resource, String name) {
         return resource.resource() + "/" + name;
@@ -50,6 +51,9 @@ class DefaultObjectsTest {
     private final ObjectWriter writer = new ObjectWriter() {
         private void write(String how, GroupVersionResource resource, ObjectNode object) {
             String key = key(resource, FlowConfiguration.name(object));
+            if (key.equals(failing)) {
+                throw new StackOverflowError();
+            }
             writes.add(how + " " + key);
             objects.put(key, object.deepCopy());
         }
@@ -152,5 +156,15 @@ class DefaultObjectsTest {
             objects.put("flowschemas/" + name, object);
         }
         assertThat(restored()).containsExactly("delete flowschemas/old");
+    }
+
+    @Test
+    void anErrorForOneObjectDoesNotAffectTheOthers() {
+        objects.clear();
+        failing = "flowschemas/catch-all";
+        try (DefaultObjects defaults = new DefaultObjects(lookup, writer)) {
+            defaults.restore();
+        }
+        assertThat(objects).hasSize(Bootstrap.objects(FlowConfiguration.GROUP).size() - 1).doesNotContainKey(failing);
     }
 }
