@@ -1,5 +1,8 @@
 package io.myriad.api.quota;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 import tools.jackson.databind.JsonNode;
 
 /** Matches objects against the scopes of a ResourceQuota. Pure and thread-safe. */
@@ -33,21 +36,36 @@ public final class QuotaScopes {
         JsonNode spec = object.path("spec");
         if (scope.equals("VolumeAttributesClass")) {
             return groupResource.equals("persistentvolumeclaims")
-                    && selects(spec.path("volumeAttributesClassName").asString(""), operator, values);
+                    && attributesClasses(object).stream().anyMatch(name -> selects(name, operator, values));
         }
         if (!groupResource.equals("pods")) {
             return false;
         }
         boolean bestEffort = PodResources.requests(spec).isEmpty() && PodResources.limits(spec).isEmpty();
         return switch (scope) {
-            case "Terminating" -> spec.path("activeDeadlineSeconds").longValue(-1) >= 0;
-            case "NotTerminating" -> spec.path("activeDeadlineSeconds").longValue(-1) < 0;
+            case "Terminating" -> isTerminating(spec);
+            case "NotTerminating" -> !isTerminating(spec);
             case "BestEffort" -> bestEffort;
             case "NotBestEffort" -> !bestEffort;
             case "PriorityClass" -> selects(spec.path("priorityClassName").asString(""), operator, values);
             case "CrossNamespacePodAffinity" -> crossesNamespaces(spec.path("affinity"));
             default -> false;
         };
+    }
+
+    /** Whether a pod is in the scope {@code Terminating}. This is the only scope of a pod that an update can change. */
+    public static boolean isTerminating(JsonNode podSpec) {
+        return podSpec.path("activeDeadlineSeconds").longValue(-1) >= 0;
+    }
+
+    /** While its volume is modified, a claim counts for the old and the new class. Without a class, the empty name. */
+    private static List<String> attributesClasses(JsonNode claim) {
+        JsonNode status = claim.path("status");
+        List<String> names = Stream.of(claim.path("spec").path("volumeAttributesClassName"),
+                status.path("currentVolumeAttributesClassName"),
+                status.path("modifyVolumeStatus").path("targetVolumeAttributesClassName"))
+                .map(name -> name.asString("")).filter(name -> !name.isEmpty()).toList();
+        return names.isEmpty() ? List.of("") : names;
     }
 
     private static boolean selects(String name, String operator, JsonNode values) {

@@ -56,7 +56,8 @@ public final class ResourceQuotaController implements LoopController {
         context.informers().pods().addHandler(new InformerHandler<>() {
             @Override
             public void updated(ObjectKey key, Pod before, Pod now) {
-                if (now.finished() && !before.finished()) {
+                // A changed spec may use less, or have left a scope.
+                if (now.finished() && !before.finished() || now.meta().generation() != before.meta().generation()) {
                     recount(key.namespace());
                 }
             }
@@ -67,6 +68,11 @@ public final class ResourceQuotaController implements LoopController {
             }
         });
         context.informers().services().addHandler(new InformerHandler<Service>() {
+            @Override
+            public void updated(ObjectKey key, Service before, Service now) {
+                recount(key.namespace());
+            }
+
             @Override
             public void deleted(ObjectKey key, Service last) {
                 recount(key.namespace());

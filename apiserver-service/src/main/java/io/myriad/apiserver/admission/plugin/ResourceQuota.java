@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -79,33 +81,42 @@ final class ResourceQuota implements AdmissionPlugin {
         }
     }
 
-    /** New objects count; of changed ones those whose size counts. */
+    /** New objects count; of changed ones those whose size counts, and pods that enter another scope. */
     private static boolean counts(Attributes attributes) {
         String resource = attributes.resource().groupResource();
         return switch (attributes.operation()) {
             case CREATE -> attributes.subresource().isEmpty() && !UNCOUNTED.contains(resource);
-            case UPDATE -> attributes.subresource().isEmpty() && ObjectUsage.isMeasured(resource)
-                    || attributes.subresource().equals("resize");
+            case UPDATE -> attributes.subresource().equals("resize") || attributes.subresource().isEmpty()
+                    && (ObjectUsage.isMeasured(resource)
+                            || resource.equals("pods")
+                                    && isTerminating(attributes.object()) != isTerminating(attributes.oldObject()));
             case DELETE, CONNECT -> false;
         };
+    }
+
+    private static boolean isTerminating(@Nullable ObjectNode pod) {
+        return pod != null && QuotaScopes.isTerminating(pod.path("spec"));
     }
 
     private void charge(Attributes attributes, ObjectNode object, List<QuotaCounter.Counted> applying) {
         String resource = attributes.resource().groupResource();
         Map<String, Quantity> usage = ObjectUsage.of(resource, object);
         ObjectNode old = attributes.oldObject();
-        if (old != null) {
-            usage = difference(usage, ObjectUsage.of(resource, old));
-        }
+        Map<String, Quantity> growth = old == null ? usage : growth(usage, ObjectUsage.of(resource, old));
+        // A quota whose scope the object enters has not counted any of it.
+        Function<QuotaCounter.Counted, Map<String, Quantity>> charged = quota -> old != null
+                && QuotaScopes.match(quota.object().path("spec"), resource, old) ? growth : usage;
         List<QuotaCounter.Counted> fitting = new ArrayList<>();
         for (QuotaCounter.Counted quota : applying) {
             if (QuotaScopes.match(quota.object().path("spec"), resource, object)) {
                 fitting.add(quota);
             }
         }
-        String missing = old == null
-                ? limited.missing(resource, object, usage, fitting.stream().map(QuotaCounter.Counted::object).toList())
-                : "";
+        String missing = fitting.stream().map(charged).anyMatch(amounts -> !amounts.isEmpty())
+                || fitting.isEmpty() && !growth.isEmpty()
+                        ? limited.missing(resource, object, usage,
+                                fitting.stream().map(QuotaCounter.Counted::object).toList())
+                        : "";
         if (!missing.isEmpty()) {
             throw refused(attributes, missing);
         }
@@ -114,20 +125,22 @@ final class ResourceQuota implements AdmissionPlugin {
             // What is known of a quota may be old. A write finds that out; a dry run has none, so it asks the store.
             QuotaCounter.Counted now = attributes.dryRun() ? counter.reread(quota) : counter.newest(quota);
             if (now != null) {
-                check(attributes, object, now, usage);
+                check(attributes, object, now, charged.apply(quota));
             }
         }
         if (attributes.dryRun()) {
             return;
         }
         for (QuotaCounter.Counted quota : fitting) {
-            write(attributes, object, counter.newest(quota), usage);
+            write(attributes, object, counter.newest(quota), charged.apply(quota));
         }
     }
 
-    private static Map<String, Quantity> difference(Map<String, Quantity> now, Map<String, Quantity> before) {
+    /** What is used in addition. The quota controller releases the rest, once the write has succeeded. */
+    private static Map<String, Quantity> growth(Map<String, Quantity> now, Map<String, Quantity> before) {
         Map<String, Quantity> result = new TreeMap<>(now);
         before.forEach((name, amount) -> result.merge(name, amount.negated(), Quantity::plus));
+        result.values().removeIf(amount -> amount.signum() <= 0);
         return result;
     }
 
@@ -172,7 +185,7 @@ final class ResourceQuota implements AdmissionPlugin {
             added.put(name, wanted);
             Quantity used = Quantity.parse(status.path("used").path(name).asString());
             Quantity limit = Quantity.parse(hard.asString());
-            if (wanted.signum() > 0 && used.plus(wanted).compareTo(limit) > 0) {
+            if (used.plus(wanted).compareTo(limit) > 0) {
                 exceeded.add(name);
             }
         });

@@ -158,4 +158,50 @@ class ResourceQuotaTest {
         assertThat(through).isEqualTo(limit);
         assertThat(used("q", "configmaps")).isEqualTo(Integer.toString(limit));
     }
+
+    private void update(String resource, ObjectNode object, ObjectNode old) {
+        plugin.validate(
+                Objects.Write.of(AdmissionPlugin.Operation.UPDATE, resource, "x", object, old, false).attributes());
+    }
+
+    @Test
+    void aPodThatGetsADeadlineIsChargedToQuotasThatItEnters() {
+        quota("all", "{}", "{\"pods\":\"2\"}", "{\"pods\":\"2\"}");
+        quota("terminating", "{\"scopes\":[\"Terminating\"]}", "{\"pods\":\"1\"}", "{\"pods\":\"0\"}");
+        started.forEach(IndexedInformer::start);
+        ObjectNode terminating = pod("{}");
+        terminating.withObjectProperty("spec").put("activeDeadlineSeconds", 900);
+
+        update("pods", terminating, pod("{}"));
+        update("pods", terminating, terminating);
+
+        assertThat(used("terminating", "pods")).isEqualTo("1");
+        assertThat(used("all", "pods")).isEqualTo("2");
+        assertThatThrownBy(() -> update("pods", terminating, pod("{}")))
+                .hasMessageContaining("exceeded quota: terminating");
+    }
+
+    @Test
+    void aClaimThatChangesItsAttributesClassIsChargedToQuotasThatItEnters() {
+        quota("gold", """
+                {"scopeSelector": {"matchExpressions": [
+                  {"scopeName": "VolumeAttributesClass", "operator": "In", "values": ["gold"]}]}}""",
+                "{\"persistentvolumeclaims\":\"0\"}", "{\"persistentvolumeclaims\":\"0\"}");
+        started.forEach(IndexedInformer::start);
+
+        assertThatThrownBy(() -> update("persistentvolumeclaims",
+                Objects.json("{\"spec\":{\"volumeAttributesClassName\":\"gold\"}}"), Objects.json("{\"spec\":{}}")))
+                .hasMessageContaining("exceeded quota: gold");
+    }
+
+    @Test
+    void anUpdateReleasesNothingBeforeItIsStored() {
+        quota("q", "{}", "{\"services.loadbalancers\":\"1\"}", "{\"services.loadbalancers\":\"1\"}");
+        started.forEach(IndexedInformer::start);
+
+        update("services", Objects.json("{\"spec\":{\"type\":\"ClusterIP\"}}"),
+                Objects.json("{\"spec\":{\"type\":\"LoadBalancer\"}}"));
+
+        assertThat(used("q", "services.loadbalancers")).isEqualTo("1");
+    }
 }
