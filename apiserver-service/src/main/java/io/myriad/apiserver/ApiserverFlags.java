@@ -188,7 +188,7 @@ final class ApiserverFlags {
     private static ApiserverOptions.Services services(Flags flags) {
         String addresses = flags.text("--service-cluster-ip-range");
         try {
-            AddressRange.parse(addresses);
+            AddressRange.parseAll(addresses);
         } catch (IllegalArgumentException wrong) {
             throw new InvalidFlagException("--service-cluster-ip-range: " + wrong.getMessage());
         }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.KeyManager;
 
+import com.google.common.net.InetAddresses;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.aggregation.LocalApiServices;
 import io.myriad.apiserver.allocation.AddressObjects;
 import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.allocation.PortBitmap;
@@ -56,6 +58,7 @@ import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.client.TlsContexts;
 import io.myriad.apiserver.custom.ConversionWebhook;
 import io.myriad.apiserver.custom.CustomResources;
+import io.myriad.apiserver.custom.DefinedVersions;
 import io.myriad.apiserver.custom.DefinitionHooks;
 import io.myriad.apiserver.custom.DefinitionStrategy;
 import io.myriad.apiserver.custom.InstanceCleanup;
@@ -65,6 +68,7 @@ import io.myriad.apiserver.flowcontrol.DefaultObjects;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
+import io.myriad.apiserver.kind.ServiceStrategy;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.proxy.BackendClient;
@@ -148,6 +152,7 @@ final class ApiserverRuntime implements Service {
         Strategies strategies = new Strategies(clock, options.api().eventTtl());
         CelEngine rules = RuleMetrics.engine(metrics);
         strategies.put("apiextensions.k8s.io", "CustomResourceDefinition", new DefinitionStrategy(rules));
+        strategies.put("", "Service", new ServiceStrategy(serviceRanges().stream().map(AddressRange::family).toList()));
         this.storages = parts.add(new Storages(schema, keys, stores.objects(), stores.overrides(),
                 kind -> strategies.of(kind, false).selectableFields(), metrics));
         AtomicReference<@Nullable ResourceCatalog> made = new AtomicReference<>();
@@ -228,10 +233,13 @@ final class ApiserverRuntime implements Service {
         };
     }
 
+    private List<AddressRange> serviceRanges() {
+        return AddressRange.parseAll(options.services().clusterIpRange());
+    }
+
     private WriteHooks serviceHooks() {
         ApiserverOptions.Services services = options.services();
-        AddressRange range = AddressRange.parse(services.clusterIpRange());
-        return new ServiceAllocation(new AddressObjects(range, lookup, writer, random),
+        return new ServiceAllocation(new AddressObjects(serviceRanges(), lookup, writer, random),
                 new PortBitmap(store, options.store().prefix() + "/ranges/servicenodeports", services.firstNodePort(),
                         services.lastNodePort(), random));
     }
@@ -352,8 +360,8 @@ final class ApiserverRuntime implements Service {
         }
         server.start();
         Bootstrap objects = new Bootstrap(lookup, writer,
-                new Bootstrap.Settings(AddressRange.parse(options.services().clusterIpRange()).address(1),
-                        options.services().clusterIpRange(), server.port(),
+                new Bootstrap.Settings(serviceRanges().getFirst().address(1),
+                        serviceRanges().stream().map(AddressRange::cidr).toList(), server.port(),
                         ClientTrust.of(options.authentication()), options.api().bootstrapObjectsFile()),
                 clock);
         try {
@@ -365,8 +373,9 @@ final class ApiserverRuntime implements Service {
         // Nodes, controllers and schedulers all begin with the pods. Until they are read, their requests only delay that.
         storages.warm(Objects.requireNonNull(schema.resource(PODS)), WARMING_PATIENCE);
         readiness.started();
-        if (aggregator != null) {
+        if (aggregator != null && catalog.state().served(Aggregator.API_SERVICES) instanceof ServedResource served) {
             aggregator.start();
+            parts.add(new LocalApiServices(new DefinedVersions(catalog), served.storage(), lookup, writer)).start();
         }
         balance.start(server.connections());
         publish();
@@ -395,7 +404,7 @@ final class ApiserverRuntime implements Service {
             case LEASE -> {
                 if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
                     ServerEndpoints published = new ServerEndpoints(store, options.store().prefix() + "/",
-                            address.getHostAddress(), HostAddress.isForwarded(address),
+                            InetAddresses.toAddrString(address), HostAddress.isForwarded(address),
                             port == 0 ? server.port() : port, schema, lookup, writer);
                     announcements.add(published);
                     published.start();

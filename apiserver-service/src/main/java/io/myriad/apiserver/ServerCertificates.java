@@ -62,7 +62,7 @@ final class ServerCertificates implements AutoCloseable {
             List<String> hosts = List.of("localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc",
                     "127.0.0.1", options.serving().bindAddress().getHostAddress(),
                     options.serving().advertiseAddress().getHostAddress(),
-                    AddressRange.parse(options.services().clusterIpRange()).address(1));
+                    AddressRange.parseAll(options.services().clusterIpRange()).getFirst().address(1));
             CertificateAuthority.create("apiserver-ca", clock).issueServer("kube-apiserver",
                     hosts.stream().distinct().toList()).write(certificate, key);
         }

@@ -56,6 +56,8 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
 
     /** Whether the server of an API answers, for the condition; and what it answers. */
     private record Check(boolean available, String reason, String message, List<JsonNode> resources, String openApi) {
+        static final Check LOCAL = new Check(true, "Local", "Local APIServices are always available", List.of(), "");
+
         static Check failed(String reason, String message) {
             return new Check(false, reason, message, List.of(), "");
         }
@@ -136,6 +138,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
             Tags name = Tags.of("name", apiService.path("metadata").path("name").asString(""));
             shown.put(name, check == null || check.available ? 0 : 1);
             if (api == null || check == null) {
+                checks.put(apiService, Check.LOCAL);
                 continue;
             }
             Extension known = before.get(api.name());

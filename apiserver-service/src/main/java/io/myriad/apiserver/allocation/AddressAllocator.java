@@ -1,27 +1,31 @@
 package io.myriad.apiserver.allocation;
 
-/** Allocates the addresses of one range. Methods may block. Safe for concurrent use by threads and servers. */
+/** Allocates cluster IPs. Methods may block. Safe for concurrent use by threads and servers. */
 public interface AddressAllocator {
     /** What became of a wish for a certain address. */
     enum Reservation {
-        RESERVED, TAKEN, OUT_OF_RANGE
+        RESERVED,
+        /** The same service holds it already. */
+        HELD,
+        TAKEN,
+        OUT_OF_RANGE
     }
 
     /**
-     * Reserves any free address for a service.
+     * Reserves any free address of an IP family for a service.
      *
      * @throws io.myriad.api.StatusException when none is free
      */
-    String allocate(String namespace, String service);
+    String allocate(String family, String namespace, String service);
 
     /**
      * Any address that is free now, without reserving it.
      *
      * @throws io.myriad.api.StatusException when none is free
      */
-    String findFree();
+    String findFree(String family);
 
-    /** Reserves a certain address; one that the same service holds already is reserved. */
+    /** Reserves a certain address. */
     Reservation reserve(String address, String namespace, String service);
 
     /** Gives an address back; one that is not held is ignored. */

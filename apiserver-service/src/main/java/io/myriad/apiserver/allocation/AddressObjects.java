@@ -1,8 +1,13 @@
 package io.myriad.apiserver.allocation;
 
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
+import com.google.common.net.InetAddresses;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,46 +26,84 @@ import io.myriad.apiserver.storage.ObjectLookup;
 public final class AddressObjects implements AddressAllocator {
     private static final GroupVersionResource ADDRESSES = new GroupVersionResource("networking.k8s.io", "v1",
             "ipaddresses");
+    private static final GroupVersionResource SERVICE_CIDRS = new GroupVersionResource("networking.k8s.io", "v1",
+            "servicecidrs");
     /** After so many random tries the range is searched from its start. */
     private static final int RANDOM_TRIES = 16;
 
-    private final AddressRange range;
+    private final List<AddressRange> configured;
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
     private final RandomGenerator random;
 
-    public AddressObjects(AddressRange range, ObjectLookup lookup, ObjectWriter writer, RandomGenerator random) {
-        this.range = range;
+    /** @param configured the ranges of {@code --service-cluster-ip-range} */
+    public AddressObjects(List<AddressRange> configured, ObjectLookup lookup, ObjectWriter writer,
+            RandomGenerator random) {
+        this.configured = List.copyOf(configured);
         this.lookup = lookup;
         this.writer = writer;
         this.random = random;
     }
 
     @Override
-    public String allocate(String namespace, String service) {
-        return search(address -> create(address, namespace, service));
+    public String allocate(String family, String namespace, String service) {
+        return search(family, service, address -> create(address, namespace, service));
     }
 
     @Override
-    public String findFree() {
-        return search(address -> true);
+    public String findFree(String family) {
+        return search(family, "", address -> true);
     }
 
-    private String search(Predicate<String> take) {
-        for (int i = 0; i < RANDOM_TRIES; i++) {
-            String address = range.address(range.randomIndex(random));
+    private String search(String family, String service, Predicate<String> take) {
+        return first(range -> range.family().equals(family) ? search(range, take) : Optional.empty())
+                .orElseThrow(() -> new StatusException(Status
+                        .internal("failed to allocate a serviceIP for Service \"" + service + "\": range is full")));
+    }
+
+    private Optional<String> search(AddressRange range, Predicate<String> take) {
+        int size = range.size();
+        int lowerBand = range.lowerBand();
+        // The upper band comes first in the search too, then the lower one.
+        for (long i = size == 0 ? 0 : -RANDOM_TRIES; i < size; i++) {
+            String address = range.address(i < 0 ? range.randomIndex(random) : (int) ((lowerBand + i) % size) + 1);
             if (lookup.cached(ADDRESSES, "", address) == null && take.test(address)) {
-                return address;
+                return Optional.of(address);
             }
         }
-        // Upper band first here too, then the lower one.
-        for (int i = 0; i < range.size(); i++) {
-            String address = range.address((range.lowerBand() + i) % range.size() + 1);
-            if (lookup.cached(ADDRESSES, "", address) == null && take.test(address)) {
-                return address;
-            }
-        }
-        throw new StatusException(Status.internal("failed to allocate a serviceIP: range is full"));
+        return Optional.empty();
+    }
+
+    /** Tries the configured ranges, then those of ServiceCIDRs that are ready. */
+    private <T> Optional<T> first(Function<AddressRange, Optional<T>> attempt) {
+        return first(configured, attempt).or(() -> first(additionalRanges(), attempt));
+    }
+
+    private static <T> Optional<T> first(List<AddressRange> ranges, Function<AddressRange, Optional<T>> attempt) {
+        return ranges.stream().map(attempt).filter(Optional::isPresent).findFirst().flatMap(found -> found);
+    }
+
+    private List<AddressRange> additionalRanges() {
+        return lookup.select(SERVICE_CIDRS, "", "", "").stream().filter(AddressObjects::isReady)
+                .flatMap(object -> object.path("spec").path("cidrs").valueStream())
+                .map(cidr -> AddressRange.parse(cidr.asString(""))).filter(range -> !configured.contains(range))
+                .distinct().toList();
+    }
+
+    private static boolean isReady(JsonNode serviceCidr) {
+        return !serviceCidr.path("metadata").has("deletionTimestamp") && serviceCidr.path("status").path("conditions")
+                .valueStream().noneMatch(condition -> condition.path("type").asString("").equals("Ready")
+                        && !condition.path("status").asString("").equals("True"));
+    }
+
+    private boolean isInRange(String text) {
+        InetAddress address = InetAddresses.forString(text);
+        return first(range -> Optional.of(range).filter(one -> one.contains(address))).isPresent();
+    }
+
+    /** The name of an address's object. */
+    private static String canonical(String address) {
+        return InetAddresses.toAddrString(InetAddresses.forString(address));
     }
 
     private boolean create(String address, String namespace, String service) {
@@ -85,36 +128,33 @@ public final class AddressObjects implements AddressAllocator {
 
     @Override
     public Reservation reserve(String address, String namespace, String service) {
-        if (!range.contains(address)) {
+        if (!isInRange(address)) {
             return Reservation.OUT_OF_RANGE;
         }
-        if (create(address, namespace, service)) {
+        if (create(canonical(address), namespace, service)) {
             return Reservation.RESERVED;
         }
-        ObjectNode holder = lookup.current(ADDRESSES, "", address);
+        ObjectNode holder = lookup.current(ADDRESSES, "", canonical(address));
         JsonNode parent = holder == null
                 ? JsonNodeFactory.instance.objectNode()
                 : holder.path("spec").path("parentRef");
         boolean own = parent.path("namespace").stringValue("").equals(namespace)
                 && parent.path("name").stringValue("").equals(service);
-        return own ? Reservation.RESERVED : Reservation.TAKEN;
+        return own ? Reservation.HELD : Reservation.TAKEN;
     }
 
     @Override
     public Reservation probe(String address) {
-        if (!range.contains(address)) {
+        if (!isInRange(address)) {
             return Reservation.OUT_OF_RANGE;
         }
-        return lookup.current(ADDRESSES, "", address) == null ? Reservation.RESERVED : Reservation.TAKEN;
+        return lookup.current(ADDRESSES, "", canonical(address)) == null ? Reservation.RESERVED : Reservation.TAKEN;
     }
 
     @Override
     public void release(String address) {
-        if (!range.contains(address)) {
-            return;
-        }
         try {
-            writer.delete(ADDRESSES, "", address);
+            writer.delete(ADDRESSES, "", canonical(address));
         } catch (StatusException failure) {
             if (failure.status().reason() != StatusReason.NOT_FOUND) {
                 throw failure;

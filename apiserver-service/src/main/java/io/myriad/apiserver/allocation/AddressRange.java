@@ -2,82 +2,109 @@ package io.myriad.apiserver.allocation;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
+import com.google.common.net.InetAddresses;
+
 /**
- * The usable addresses of a service range: all but the network's own and, for IPv4, the broadcast address. Wishes for
+ * The usable addresses of a service range: all but the network's own and, for IPv4, the broadcast address. Requests for
  * certain addresses usually go for the low ones, so random ones come from the upper band while it lasts (KEP-3070).
  *
  * @param base the network's own address as a number
  * @param bytes 4 or 16
- * @param size how many addresses are usable, at most 2^31 - 1
  */
-public record AddressRange(BigInteger base, int bytes, int size) {
+public record AddressRange(BigInteger base, int bytes, int prefixLength) {
     private static final int BAND_MIN = 16;
     private static final int BAND_MAX = 256;
+    private static final int MIN_HOST_BITS = 3;
 
     /**
      * Reads a range in CIDR form.
      *
-     * @throws IllegalArgumentException when it is none, or has less than 8 addresses
+     * @throws IllegalArgumentException when it is none
      */
     public static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
-        if (slash < 0 || !cidr.matches("[0-9a-fA-F:.]+/\\d{1,3}")) {
-            throw new IllegalArgumentException("invalid CIDR: " + cidr);
-        }
-        try {
-            byte[] address = InetAddress.getByName(cidr.substring(0, slash)).getAddress();
-            int hostBits = address.length * 8 - Integer.parseInt(cidr.substring(slash + 1));
-            if (hostBits < 3 || hostBits > address.length * 8) {
-                throw new IllegalArgumentException("CIDR is too small: " + cidr);
+        if (cidr.matches("[0-9a-fA-F:.]+/\\d{1,3}") && InetAddresses.isInetAddress(cidr.substring(0, slash))) {
+            byte[] address = InetAddresses.forString(cidr.substring(0, slash)).getAddress();
+            int prefixLength = Integer.parseInt(cidr.substring(slash + 1));
+            int hostBits = address.length * Byte.SIZE - prefixLength;
+            if (hostBits >= 0) {
+                return new AddressRange(new BigInteger(1, address).shiftRight(hostBits).shiftLeft(hostBits),
+                        address.length, prefixLength);
             }
-            BigInteger mask = BigInteger.ONE.shiftLeft(hostBits).subtract(BigInteger.ONE);
-            BigInteger base = new BigInteger(1, address).andNot(mask);
-            BigInteger usable = mask.subtract(BigInteger.valueOf(address.length == 4 ? 1 : 0))
-                    .min(BigInteger.valueOf(Integer.MAX_VALUE));
-            return new AddressRange(base, address.length, usable.intValue());
-        } catch (UnknownHostException notAnAddress) {
-            throw new IllegalArgumentException("invalid CIDR: " + cidr, notAnAddress);
         }
+        throw new IllegalArgumentException("invalid CIDR: " + cidr);
     }
 
-    /** The address of an index from 1 to {@link #size}. */
+    /**
+     * Reads the ranges of a cluster: the primary one, and optionally a comma and one of the other IP family.
+     *
+     * @throws IllegalArgumentException when they are not that, or one has less than 8 addresses
+     */
+    public static List<AddressRange> parseAll(String cidrs) {
+        List<AddressRange> ranges = Arrays.stream(cidrs.split(",", -1)).map(String::strip).map(AddressRange::parse)
+                .toList();
+        if (ranges.size() > 2) {
+            throw new IllegalArgumentException("must not contain more than two entries");
+        }
+        if (ranges.size() == 2 && ranges.getFirst().bytes == ranges.getLast().bytes) {
+            throw new IllegalArgumentException("the two entries must be of different IP families");
+        }
+        for (AddressRange range : ranges) {
+            if (range.hostBits() < MIN_HOST_BITS) {
+                throw new IllegalArgumentException("CIDR is too small: " + range.cidr());
+            }
+        }
+        return ranges;
+    }
+
+    /** The range in canonical CIDR form. */
+    public String cidr() {
+        return address(0) + "/" + prefixLength;
+    }
+
+    /** {@code IPv4} or {@code IPv6}. */
+    public String family() {
+        return bytes == 4 ? "IPv4" : "IPv6";
+    }
+
+    private int hostBits() {
+        return bytes * Byte.SIZE - prefixLength;
+    }
+
+    private BigInteger usable() {
+        return BigInteger.ONE.shiftLeft(hostBits()).subtract(BigInteger.valueOf(bytes == 4 ? 2 : 1))
+                .max(BigInteger.ZERO);
+    }
+
+    /** How many addresses are chosen from: the usable ones, at most the first 2^31 - 1. */
+    int size() {
+        return usable().min(BigInteger.valueOf(Integer.MAX_VALUE)).intValue();
+    }
+
+    /** The address of an index from 1 to {@link #size}, in canonical form. */
     public String address(int index) {
-        byte[] number = base.add(BigInteger.valueOf(index)).toByteArray();
-        byte[] address = new byte[bytes];
-        for (int i = 0; i < Math.min(number.length, bytes); i++) {
-            address[bytes - 1 - i] = number[number.length - 1 - i];
-        }
-        try {
-            return InetAddress.getByAddress(address).getHostAddress();
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        BigInteger number = base.add(BigInteger.valueOf(index));
+        return InetAddresses.toAddrString(
+                bytes == 4 ? InetAddresses.fromIPv4BigInteger(number) : InetAddresses.fromIPv6BigInteger(number));
     }
 
-    /** Whether a text is a usable address of the range. */
-    public boolean contains(String text) {
-        if (!text.matches("[0-9a-fA-F:.]+")) {
-            return false;
-        }
-        try {
-            byte[] address = InetAddress.getByName(text).getAddress();
-            BigInteger index = new BigInteger(1, address).subtract(base);
-            return address.length == bytes && index.signum() > 0 && index.compareTo(BigInteger.valueOf(size)) <= 0;
-        } catch (UnknownHostException notAnAddress) {
-            return false;
-        }
+    /** Whether an address is a usable one of the range. */
+    boolean contains(InetAddress address) {
+        BigInteger index = InetAddresses.toBigInteger(address).subtract(base);
+        return address.getAddress().length == bytes && index.signum() > 0 && index.compareTo(usable()) <= 0;
     }
 
-    /** How many low addresses are left to wishes, as long as others are free. */
+    /** How many low addresses are left to requests for them, as long as others are free. */
     int lowerBand() {
-        return size <= BAND_MIN ? 0 : Math.min(BAND_MAX, Math.max(BAND_MIN, size / 16));
+        return size() <= BAND_MIN ? 0 : Math.clamp(size() / 16, BAND_MIN, BAND_MAX);
     }
 
     /** A random index of the upper band. */
     int randomIndex(RandomGenerator random) {
-        return lowerBand() + 1 + random.nextInt(size - lowerBand());
+        return lowerBand() + 1 + random.nextInt(size() - lowerBand());
     }
 }

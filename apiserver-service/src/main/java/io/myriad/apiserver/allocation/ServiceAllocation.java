@@ -38,7 +38,7 @@ public final class ServiceAllocation implements WriteHooks {
         List<Runnable> undo = new ArrayList<>();
         List<Runnable> confirm = new ArrayList<>();
         try {
-            address(service, old, dryRun, undo, confirm);
+            addresses(service, old, dryRun, undo, confirm);
             nodePorts(service, old, dryRun, undo, confirm);
         } catch (StatusException refused) {
             undo.forEach(Runnable::run);
@@ -47,60 +47,43 @@ public final class ServiceAllocation implements WriteHooks {
         return stored -> (stored ? confirm : undo).forEach(Runnable::run);
     }
 
-    private void address(ObjectNode service, @Nullable ObjectNode old, boolean dryRun, List<Runnable> undo,
+    /** Gives the service an address of each of its families, which the strategy has completed and validated. */
+    private void addresses(ObjectNode service, @Nullable ObjectNode old, boolean dryRun, List<Runnable> undo,
             List<Runnable> confirm) {
         ObjectNode spec = service.withObjectProperty("spec");
-        String before = old == null ? "" : clusterIp(old.path("spec"));
-        if (spec.path("type").stringValue("").equals("ExternalName")) {
-            if (!before.isEmpty() && clusterIp(spec).isEmpty()) {
-                confirm.add(() -> addresses.release(before));
-            }
-            return;
-        }
-        String wanted = spec.path("clusterIP").stringValue("");
-        if (wanted.equals(HEADLESS) || !before.isEmpty() || wanted.isEmpty() && !spec.path("clusterIPs").isEmpty()) {
-            // Validation has a word to say about a list without the address.
-            return;
-        }
-        String namespace = service.path("metadata").path("namespace").stringValue("");
-        String name = service.path("metadata").path("name").stringValue("");
-        if (wanted.isEmpty()) {
-            String given = dryRun ? addresses.findFree() : allocate(namespace, name);
-            if (!dryRun) {
-                undo.add(() -> addresses.release(given));
-            }
-            spec.put("clusterIP", given).putArray("clusterIPs").add(given);
-            return;
-        }
-        String family = spec.path("ipFamilies").path(0).stringValue("");
-        if (!family.isEmpty() && InetAddresses.isInetAddress(wanted)
-                && family.equals("IPv6") != (wanted.indexOf(':') >= 0)) {
-            throw invalid(name, "spec.clusterIPs[0]", wanted,
-                    "expected an " + family + " value as indicated by `ipFamilies[0]`");
-        }
-        switch (dryRun ? addresses.probe(wanted) : addresses.reserve(wanted, namespace, name)) {
-            case RESERVED -> {
-                if (!dryRun) {
-                    undo.add(() -> addresses.release(wanted));
+        List<String> held = old == null ? List.of() : clusterIps(old.path("spec"));
+        List<String> wanted = new ArrayList<>(clusterIps(spec));
+        // Validation rejects a change from or to headless, and of an address.
+        if (!spec.path("type").stringValue("").equals("ExternalName") && !isHeadless(spec)
+                && (old == null || !isHeadless(old.path("spec")))) {
+            JsonNode families = spec.path("ipFamilies");
+            for (int i = held.size(); i < families.size(); i++) {
+                if (i < wanted.size()) {
+                    reserve(service, wanted.get(i), dryRun, undo);
+                } else {
+                    wanted.add(allocate(service, families.path(i).stringValue(""), dryRun, undo));
                 }
+                wanted.forEach(spec.put("clusterIP", wanted.getFirst()).putArray("clusterIPs")::add);
             }
-            case TAKEN -> throw invalid(name, "spec.clusterIPs", wanted,
-                    "failed to allocate IP " + wanted + ": provided IP is already allocated");
-            // Validation says what is wrong with a text that is no address; one outside of the range is refused here.
-            case OUT_OF_RANGE -> {
-                if (InetAddresses.isInetAddress(wanted)) {
-                    throw invalid(name, "spec.clusterIPs", wanted, "failed to allocate IP " + wanted
-                            + ": the provided IP is not in the valid range");
-                }
-            }
+        }
+        if (!dryRun) {
+            held.stream().filter(address -> !wanted.contains(address))
+                    .forEach(address -> confirm.add(() -> addresses.release(address)));
         }
     }
 
-    /** The first to complain of a name that cannot be in a path is the address, which refers to its service. */
-    private String allocate(String namespace, String name) {
+    private String allocate(ObjectNode service, String family, boolean dryRun, List<Runnable> undo) {
+        if (dryRun) {
+            return addresses.findFree(family);
+        }
+        String namespace = service.path("metadata").path("namespace").stringValue("");
+        String name = service.path("metadata").path("name").stringValue("");
         try {
-            return addresses.allocate(namespace, name);
+            String given = addresses.allocate(family, namespace, name);
+            undo.add(() -> addresses.release(given));
+            return given;
         } catch (StatusException failure) {
+            // The first to complain of a name that cannot be in a path is the address, which refers to its service.
             if (failure.status().reason() == StatusReason.INVALID) {
                 throw invalid(name, "spec.clusterIPs", "", "failed to allocate IP: " + failure.getMessage());
             }
@@ -108,9 +91,32 @@ public final class ServiceAllocation implements WriteHooks {
         }
     }
 
-    private static String clusterIp(JsonNode spec) {
-        String address = spec.path("clusterIP").stringValue("");
-        return address.equals(HEADLESS) ? "" : address;
+    private void reserve(ObjectNode service, String address, boolean dryRun, List<Runnable> undo) {
+        String namespace = service.path("metadata").path("namespace").stringValue("");
+        String name = service.path("metadata").path("name").stringValue("");
+        String failed = "failed to allocate IP " + address + ": ";
+        switch (dryRun ? addresses.probe(address) : addresses.reserve(address, namespace, name)) {
+            case RESERVED -> {
+                if (!dryRun) {
+                    undo.add(() -> addresses.release(address));
+                }
+            }
+            // By an interrupted write, or by a service of this name that exists and keeps it if this write fails.
+            case HELD -> {}
+            case TAKEN -> throw invalid(name, "spec.clusterIPs", address,
+                    failed + "provided IP is already allocated");
+            case OUT_OF_RANGE -> throw invalid(name, "spec.clusterIPs", address,
+                    failed + "the provided network does not match the current range");
+        }
+    }
+
+    private static boolean isHeadless(JsonNode spec) {
+        return spec.path("clusterIP").stringValue("").equals(HEADLESS);
+    }
+
+    private static List<String> clusterIps(JsonNode spec) {
+        return spec.path("clusterIPs").valueStream().map(address -> address.stringValue(""))
+                .filter(InetAddresses::isInetAddress).toList();
     }
 
     private void nodePorts(ObjectNode service, @Nullable ObjectNode old, boolean dryRun, List<Runnable> undo,
@@ -142,7 +148,7 @@ public final class ServiceAllocation implements WriteHooks {
         }
         healthPort(service, old, held, kept, dryRun, undo);
         for (int port : held) {
-            if (!kept.contains(port)) {
+            if (!dryRun && !kept.contains(port)) {
                 confirm.add(() -> ports.release(port));
             }
         }
@@ -239,10 +245,7 @@ public final class ServiceAllocation implements WriteHooks {
 
     @Override
     public void afterDelete(ObjectNode service) {
-        String address = clusterIp(service.path("spec"));
-        if (!address.isEmpty()) {
-            addresses.release(address);
-        }
+        clusterIps(service.path("spec")).forEach(addresses::release);
         nodePorts(service.path("spec")).forEach(ports::release);
     }
 

@@ -68,13 +68,13 @@ public final class Bootstrap {
      * What depends on how the server was started.
      *
      * @param serviceAddress the address of the {@code kubernetes} service, the first of the service range
-     * @param serviceRange the service range in CIDR form
+     * @param serviceRanges the service ranges in canonical CIDR form, the primary one first
      * @param securePort the API server's port
      * @param clientTrust the data of the config map that tells which clients to trust, empty for none
      * @param moreObjects a file with further objects of this installation, in the form of the table, or null; what has
      *     {@code "update":true} there also changes objects that exist
      */
-    public record Settings(String serviceAddress, String serviceRange, int securePort,
+    public record Settings(String serviceAddress, List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
     /**
@@ -237,7 +237,7 @@ public final class Bootstrap {
 
     /**
      * Adds the rules or subjects that a default role or binding lacks, when its annotation allows that, brings what is told
-     * of trusted clients up to date, and mends the date since when tokens are tracked.
+     * of trusted clients up to date, adds a second family to the default ServiceCIDR, and mends the date since when tokens are tracked.
      */
     private void reconcile(Entry entry, ObjectNode existing) {
         if (entry.resource.equals(CONFIG_MAPS) && entry.name.equals(CLIENT_TRUST)) {
@@ -251,6 +251,15 @@ public final class Bootstrap {
         if (entry.resource.equals(CONFIG_MAPS) && entry.name.equals(TOKEN_TRACKING)) {
             if (!isDate(existing.path("data").path("since").asString(""))) {
                 existing.withObjectProperty("data").set("since", entry.object.path("data").get("since"));
+                updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+            }
+            return;
+        }
+        if (entry.resource.equals(SERVICE_CIDRS)) {
+            JsonNode stored = existing.path("spec").path("cidrs");
+            JsonNode wanted = entry.object.path("spec").path("cidrs");
+            if (stored.size() == 1 && wanted.size() == 2 && stored.path(0).equals(wanted.path(0))) {
+                existing.withObjectProperty("spec").set("cidrs", wanted.deepCopy());
                 updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
             }
             return;
@@ -338,7 +347,7 @@ public final class Bootstrap {
 
     private Entry serviceRange() {
         ObjectNode object = named("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
-        object.putObject("spec").putArray("cidrs").add(settings.serviceRange);
+        settings.serviceRanges.forEach(object.putObject("spec").putArray("cidrs")::add);
         object.putObject("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True")
                 .put("reason", "").put("message", "Kubernetes Service CIDR is ready");
         return new Entry(SERVICE_CIDRS, "", "kubernetes", object);

@@ -126,6 +126,7 @@ public final class CustomResources implements AutoCloseable {
         if (old != null) {
             publish();
             storages.dropCustom(old.definition().resourceIn("v1"));
+            catalog.deleted(name);
         }
         if (gone != null) {
             settleOthers(gone);

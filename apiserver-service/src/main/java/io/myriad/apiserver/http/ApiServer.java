@@ -166,7 +166,7 @@ public final class ApiServer implements AutoCloseable {
         this.markNotReady = markNotReady;
         ResultWriter results = new ResultWriter(content.schema(), content.tables());
         ResourceEndpoint resources = new ResourceEndpoint(content.registry(), results, content.schema(), watches,
-                new WatchMetrics(content.metrics()), settings.minWatch().toMillis(), random);
+                new WatchMetrics(content.metrics(), content.catalog()), settings.minWatch().toMillis(), random);
         List<NonResourcePaths.PathHandler> others = new ArrayList<>();
         others.add(new OpenApiPaths(content.openApi(), content.extensions(),
                 new CombinedDocument(new ExtensionReader(content.extensionServers())), clock));

@@ -4,8 +4,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -37,6 +38,7 @@ final class MeterRequestMetrics implements RequestMetrics {
             86_400, 172_800, 345_600,
             604_800, 2_592_000, 7_776_000, 15_552_000, 31_104_000};
     private static final double[] SIZES = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
+    private static final String DEPRECATED = "apiserver_requested_deprecated_apis";
     private static final GroupVersionResource NO_RESOURCE = new GroupVersionResource("", "", "");
 
     private record Key(String verb, GroupVersionResource resource, String subresource, String scope, String dryRun,
@@ -65,8 +67,6 @@ final class MeterRequestMetrics implements RequestMetrics {
     private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
     private final Map<Key, Counter> terminations = new ConcurrentHashMap<>();
     private final Map<String, Counter> dropped = new ConcurrentHashMap<>();
-    /** Requested APIs that will be removed. */
-    private final Set<Tags> deprecated = ConcurrentHashMap.newKeySet();
 
     MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
         this.registry = registry;
@@ -78,6 +78,21 @@ final class MeterRequestMetrics implements RequestMetrics {
                 .tag("request_kind", "readOnly").register(registry);
         Gauge.builder("apiserver_current_inflight_requests", writing, AtomicInteger::get)
                 .tag("request_kind", "mutating").register(registry);
+        catalog.onDeletion(this::forget);
+    }
+
+    /** Removes all series of a deleted custom resource, those of its watches, cache and conversions too. */
+    private void forget(String groupResource) {
+        for (Meter meter : registry.getMeters()) {
+            Meter.Id id = meter.getId();
+            if (groupResource.equals(id.getTag("resource") + "." + id.getTag("group"))
+                    || groupResource.equals(id.getTag("crd_name"))) {
+                registry.remove(meter);
+            }
+        }
+        for (Map<Key, ?> known : List.of(meters, connections, terminations)) {
+            known.keySet().removeIf(key -> key.resource.groupResource().equals(groupResource));
+        }
     }
 
     private static Duration[] millis(long... bounds) {
@@ -214,8 +229,8 @@ final class MeterRequestMetrics implements RequestMetrics {
         Tags tags = Tags.of("group", name.group(), "version", name.version(), "resource", name.resource(),
                 "subresource",
                 key.subresource, "removed_release", removed == null ? "" : removed);
-        if (removed != null && deprecated.add(tags)) {
-            Gauge.builder("apiserver_requested_deprecated_apis", () -> 1).tags(tags).register(registry);
+        if (removed != null && registry.find(DEPRECATED).tags(tags).gauge() == null) {
+            Gauge.builder(DEPRECATED, () -> 1).tags(tags).register(registry);
         }
     }
 

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.apiserver.registry.ResourceCatalog;
 
 /** Counts watches and what they send, with the names, labels and buckets of kube-apiserver. Thread-safe. */
 final class WatchMetrics {
@@ -37,10 +38,17 @@ final class WatchMetrics {
 
     private final MeterRegistry registry;
     private final Map<Key, Counted> counted = new ConcurrentHashMap<>();
-    private final Map<Tags, DistributionSummary> eventBytes = new ConcurrentHashMap<>();
+    private final Map<GroupVersionResource, DistributionSummary> eventBytes = new ConcurrentHashMap<>();
 
-    WatchMetrics(MeterRegistry registry) {
+    WatchMetrics(MeterRegistry registry, ResourceCatalog catalog) {
         this.registry = registry;
+        catalog.onDeletion(this::forget);
+    }
+
+    /** Forgets a deleted custom resource, so that its meters are registered anew if it is defined again. */
+    private void forget(String groupResource) {
+        counted.keySet().removeIf(key -> key.resource.groupResource().equals(groupResource));
+        eventBytes.keySet().removeIf(resource -> resource.groupResource().equals(groupResource));
     }
 
     Counted of(GroupVersionResource resource, String scope) {
@@ -52,7 +60,7 @@ final class WatchMetrics {
                 key.resource.resource());
         return new Counted(
                 MeterRequestMetrics.running(registry, "WATCH", key.resource, "", key.scope),
-                eventBytes.computeIfAbsent(resource, this::events),
+                eventBytes.computeIfAbsent(key.resource, first -> events(resource)),
                 Timer.builder("apiserver_watch_list_duration_seconds").tags(resource).tag("scope", key.scope)
                         .serviceLevelObjectives(INITIAL).register(registry));
     }

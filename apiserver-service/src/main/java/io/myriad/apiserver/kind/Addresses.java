@@ -60,6 +60,11 @@ final class Addresses {
         return text.indexOf(':') >= 0;
     }
 
+    /** {@code IPv4} or {@code IPv6}, for a valid address. */
+    static String family(String text) {
+        return isV6(text) ? "IPv6" : "IPv4";
+    }
+
     /** The range, or null when the text is none. */
     static @Nullable Range parseRange(String text) {
         int slash = text.indexOf('/');

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.kind;
 
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
+import io.myriad.api.value.Timestamps;
 import io.myriad.cel.ExpressionScope;
 
 /** Webhook configurations and APIServices. */
@@ -87,7 +90,7 @@ final class ExtensionKinds {
         AdmissionRules.conditions(hook.at("matchConditions"), ExpressionScope.ofWrite(false));
     }
 
-    static Strategy apiService() {
+    static Strategy apiService(InstantSource clock) {
         return DeclaredStrategy.withStatus().conditionalUpdates().defaults(object -> {
             if (object.path("spec").path("service") instanceof ObjectNode service) {
                 Defaults.number(service, "port", 443);
@@ -110,7 +113,14 @@ final class ExtensionKinds {
                 spec.at("service").at("name").required();
                 spec.at("service").at("namespace").required();
             }
-        }).onCreate(object -> object.putObject("status")).named(NameRule.PATH_SEGMENT);
+        }).onCreate(object -> {
+            ObjectNode status = object.putObject("status");
+            if (!object.path("spec").path("service").isObject()) {
+                status.putArray("conditions").addObject().put("type", "Available").put("status", "True")
+                        .put("lastTransitionTime", Timestamps.format(clock.instant().truncatedTo(ChronoUnit.SECONDS)))
+                        .put("reason", "Local").put("message", "Local APIServices are always available");
+            }
+        }).named(NameRule.PATH_SEGMENT);
     }
 
     private static void priority(Check priority, int limit) {

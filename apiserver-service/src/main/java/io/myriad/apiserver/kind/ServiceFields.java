@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -17,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ServiceFields {
     static final String HEADLESS = "None";
-    private static final String SINGLE_STACK = "SingleStack";
 
     private ServiceFields() {}
 
@@ -42,20 +40,31 @@ final class ServiceFields {
     }
 
     /** Completes the spec of a new service. */
-    static void complete(ObjectNode spec) {
+    static void complete(ObjectNode service, ServiceFamilies families) {
+        ObjectNode spec = Defaults.object(service, "spec");
         String address = spec.path("clusterIP").stringValue("");
         if (!address.isEmpty() && spec.path("clusterIPs").isEmpty()) {
             spec.putArray("clusterIPs").add(address);
         }
-        families(spec, null);
+        families.complete(service, MissingNode.getInstance());
+        dropTrafficPolicy(spec);
     }
 
     /** Completes the spec of a changed service with what the old one had. */
-    static void complete(ObjectNode spec, JsonNode before) {
+    static void complete(ObjectNode service, JsonNode before, ServiceFamilies families) {
+        ObjectNode spec = Defaults.object(service, "spec");
         keepAllocated(spec, before);
         addresses(spec, before);
-        families(spec, before);
+        families.complete(service, before);
+        dropTrafficPolicy(spec);
         dropUnused(spec, before);
+    }
+
+    private static void dropTrafficPolicy(ObjectNode spec) {
+        if (hasType(spec, "ExternalName")) {
+            // Nothing of the cluster's traffic goes there.
+            spec.remove("internalTrafficPolicy");
+        }
     }
 
     private static void keepAllocated(ObjectNode spec, JsonNode before) {
@@ -112,47 +121,6 @@ final class ServiceFields {
             if (!address.isEmpty()) {
                 spec.putArray("clusterIPs").add(address);
             }
-        }
-    }
-
-    private static void families(ObjectNode spec, @Nullable JsonNode before) {
-        if (hasType(spec, "ExternalName")) {
-            // Nothing of the cluster's traffic goes there.
-            spec.remove("internalTrafficPolicy");
-            return;
-        }
-        // Nobody knows the endpoints of a headless service without a selector: they may be of both families.
-        boolean any = isHeadless(spec) && spec.path("selector").isEmpty();
-        if (Defaults.absent(spec, "ipFamilyPolicy")) {
-            String policy = before == null ? "" : before.path("ipFamilyPolicy").stringValue("");
-            spec.put("ipFamilyPolicy", !policy.isEmpty() ? policy : any ? "RequireDualStack" : SINGLE_STACK);
-        }
-        boolean single = spec.path("ipFamilyPolicy").stringValue("").equals(SINGLE_STACK);
-        if (single && before != null) {
-            for (String list : new String[]{"clusterIPs", "ipFamilies"}) {
-                JsonNode values = spec.path(list);
-                if (values.size() > 1 && values.equals(before.path(list))) {
-                    spec.putArray(list).add(values.path(0));
-                }
-            }
-        }
-        ArrayNode families = spec.path("ipFamilies") instanceof ArrayNode present
-                ? present
-                : spec.putArray("ipFamilies");
-        for (int i = families.size(); i < spec.path("clusterIPs").size(); i++) {
-            String address = spec.path("clusterIPs").path(i).stringValue("");
-            String family = Addresses.isV6(address) ? "IPv6" : "IPv4";
-            // Validation says what is wrong with a second address of the same family, and with one that is none.
-            boolean known = families.valueStream().anyMatch(one -> one.stringValue("").equals(family));
-            if (Addresses.parse(address) != null && !known) {
-                families.add(family);
-            }
-        }
-        if (families.isEmpty()) {
-            families.add("IPv4");
-        }
-        if (any && !single && families.size() == 1) {
-            families.add(families.path(0).stringValue("").equals("IPv4") ? "IPv6" : "IPv4");
         }
     }
 

@@ -14,8 +14,15 @@ import io.myriad.api.FieldError;
  * The strategy of services. Cluster IPs and node ports are allocated by hooks of the registry, after defaulting and
  * before validation.
  */
-final class ServiceStrategy implements Strategy {
+public final class ServiceStrategy implements Strategy {
     private static final long AFFINITY_SECONDS = 10_800;
+
+    private final ServiceFamilies families;
+
+    /** @param families the IP families of the cluster, the primary one first */
+    public ServiceStrategy(List<String> families) {
+        this.families = new ServiceFamilies(families);
+    }
 
     @Override
     public void applyDefaults(ObjectNode service) {
@@ -61,7 +68,7 @@ final class ServiceStrategy implements Strategy {
     @Override
     public void prepareForCreate(ObjectNode service) {
         service.putObject("status").putObject("loadBalancer");
-        ServiceFields.complete(Defaults.object(service, "spec"));
+        ServiceFields.complete(service, families);
     }
 
     @Override
@@ -71,9 +78,8 @@ final class ServiceStrategy implements Strategy {
             return;
         }
         Defaults.keep(service, old, "status");
-        ObjectNode spec = Defaults.object(service, "spec");
-        ServiceFields.complete(spec, old.path("spec"));
-        if (!ServiceFields.hasType(spec, "LoadBalancer")) {
+        ServiceFields.complete(service, old.path("spec"), families);
+        if (!ServiceFields.hasType(service.path("spec"), "LoadBalancer")) {
             service.putObject("status").putObject("loadBalancer");
         }
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -31,11 +32,7 @@ final class ServiceValidation {
         Check check = Check.of(service, errors);
         Check spec = check.at("spec");
         if (!spec.at("type").is("ExternalName")) {
-            clusterAddresses(spec, old);
-            if (!errors.isEmpty()) {
-                // Addresses are given out before anything else is looked at.
-                return errors;
-            }
+            clusterAddresses(spec, old == null ? MissingNode.getInstance() : old.path("spec"));
         }
         if (old != null) {
             changes(spec, old.path("spec"));
@@ -55,7 +52,8 @@ final class ServiceValidation {
         return errors;
     }
 
-    private static void clusterAddresses(Check spec, @Nullable ObjectNode old) {
+    /** @param old the spec that is replaced, or a missing node */
+    static void clusterAddresses(Check spec, JsonNode old) {
         Check addresses = spec.at("clusterIPs");
         Check address = spec.at("clusterIP");
         if (address.empty() && !addresses.empty()) {
@@ -68,7 +66,7 @@ final class ServiceValidation {
         if (broken) {
             addresses.fresh().invalid("'None' must be the first and only value");
         }
-        List<JsonNode> before = old == null ? List.of() : old.path("spec").path("clusterIPs").valueStream().toList();
+        List<JsonNode> before = old.path("clusterIPs").valueStream().toList();
         for (int i = headless ? 1 : 0; i < addresses.size(); i++) {
             // What was taken once is taken again.
             broken |= !before.contains(addresses.item(i).value())
@@ -80,7 +78,7 @@ final class ServiceValidation {
         Check families = spec.at("ipFamilies");
         families.items(family -> family.oneOfWhenPresent("IPv4", "IPv6"));
         families.unique("", family -> family.stringValue(""));
-        Check policy = spec.at("ipFamilyPolicy").oneOfWhenPresent("PreferDualStack", "RequireDualStack", "SingleStack");
+        spec.at("ipFamilyPolicy").oneOfWhenPresent("PreferDualStack", "RequireDualStack", "SingleStack");
         boolean bothFamilies = addresses.size() == FAMILIES
                 && Addresses.isV6(addresses.item(0).text()) != Addresses.isV6(addresses.item(1).text());
         if (!broken && addresses.value().valueStream().skip(1).anyMatch(one -> one.stringValue("").equals("None"))) {
@@ -89,28 +87,11 @@ final class ServiceValidation {
         if (!broken && addresses.size() > 1 && !bothFamilies) {
             addresses.fresh().invalid("may specify no more than one IP for each IP family");
         }
-        for (int i = 0; i < Math.min(addresses.size(), families.size()); i++) {
+        for (int i = 0; !headless && !broken && i < Math.min(addresses.size(), families.size()); i++) {
             String other = Addresses.isV6(addresses.item(i).text()) ? "IPv4" : "IPv6";
-            // A new service has been given its addresses already, whatever families it asked for, unless it asked wrongly.
-            if ((old != null || address.empty()) && !headless && !broken && families.item(i).is(other)) {
-                addresses.item(i).invalid("expected the family that `ipFamilies[" + i + "]` says");
+            if (families.item(i).is(other)) {
+                addresses.item(i).invalid("expected an " + other + " value as indicated by `ipFamilies[" + i + "]`");
             }
-        }
-        boolean any = ServiceFields.isHeadless(spec.value()) && spec.at("selector").empty();
-        if (spec.errorCount() > 0) {
-            return;
-        }
-        if (policy.is("SingleStack") && families.size() > 1) {
-            policy.invalid("must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified");
-        } else if (!any) {
-            if (policy.is("RequireDualStack")) {
-                policy.invalid("this cluster is not configured for dual-stack services");
-            }
-            families.items(family -> {
-                if (family.is("IPv6")) {
-                    family.invalid("not configured on this cluster");
-                }
-            });
         }
     }
 
@@ -119,10 +100,10 @@ final class ServiceValidation {
         boolean headless = ServiceFields.isHeadless(spec.value());
         boolean wasHeadless = ServiceFields.isHeadless(before);
         if (!named && !(headless && wasHeadless)) {
-            keepFirst(spec.at("clusterIPs"), before.path("clusterIPs"));
+            keepCommon(spec, before, "clusterIPs", "clusterIP");
         }
         if (!named && !headless && !wasHeadless) {
-            keepFirst(spec.at("ipFamilies"), before.path("ipFamilies"));
+            keepCommon(spec, before, "ipFamilies", "ipFamily");
         }
         if (spec.at("type").is("LoadBalancer") && ServiceFields.hasType(before, "LoadBalancer")) {
             spec.at("loadBalancerClass").unchanged(before.path("loadBalancerClass"), ONCE);
@@ -134,9 +115,18 @@ final class ServiceValidation {
         }
     }
 
-    private static void keepFirst(Check values, JsonNode before) {
-        if (!before.isEmpty()) {
-            values.item(0).unchanged(before.path(0), ONCE);
+    /** A secondary value may be added or released, but no value may change. */
+    private static void keepCommon(Check spec, JsonNode old, String list, String element) {
+        Check values = spec.at(list);
+        JsonNode before = old.path(list);
+        for (int i = 0; i < Math.min(before.size(), Math.max(1, values.size())); i++) {
+            if (!values.item(i).value().equals(before.path(i))) {
+                // Upstream reports every changed family at the first index.
+                values.item(list.equals("ipFamilies") ? 0 : i).fresh().invalid(ONCE);
+            }
+        }
+        if (values.size() == 1 && before.size() > 1 && !spec.at("ipFamilyPolicy").is(ServiceFamilies.SINGLE_STACK)) {
+            spec.at("ipFamilyPolicy").invalid("must be set to 'SingleStack' when releasing the secondary " + element);
         }
     }
 

@@ -3,6 +3,7 @@ package io.myriad.apiserver.kind;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import io.myriad.api.GroupVersionKind;
@@ -54,7 +55,7 @@ public final class Strategies {
 
     private void core(InstantSource clock, long eventSeconds) {
         put("", "Pod", new PodStrategy(clock));
-        put("", "Service", new ServiceStrategy());
+        put("", "Service", new ServiceStrategy(List.of("IPv4")));
         put("", "ConfigMap", CoreKinds.configMap());
         put("", "Secret", CoreKinds.secret());
         put("", "Namespace", CoreKinds.namespace());
@@ -126,7 +127,7 @@ public final class Strategies {
         put(admission, "MutatingAdmissionPolicy", AdmissionPolicyKinds.policy(true));
         put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(false));
         put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(true));
-        put("apiregistration.k8s.io", "APIService", ExtensionKinds.apiService());
+        put("apiregistration.k8s.io", "APIService", ExtensionKinds.apiService(clock));
         put("certificates.k8s.io", "CertificateSigningRequest", new SigningRequestStrategy(clock));
         put("certificates.k8s.io", "ClusterTrustBundle", CertificateKinds.trustBundle());
         put("certificates.k8s.io", "PodCertificateRequest", CertificateKinds.podCertificateRequest());

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,8 @@ public final class ResourceCatalog {
     }
 
     private final State builtin;
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<String>> deletionListeners = new CopyOnWriteArrayList<>();
     private volatile State state;
 
     ResourceCatalog(State builtin) {
@@ -92,6 +96,22 @@ public final class ResourceCatalog {
         custom.forEach(group -> groups.merge(group.name(), group, ResourceCatalog::merge));
         state = new State(List.copyOf(groups.values()), Map.copyOf(served), builtin.virtual(),
                 state.generation() + 1);
+        changeListeners.forEach(Runnable::run);
+    }
+
+    /** Registers a listener that is called after each change of the state. It must not block. */
+    public void onChange(Runnable listener) {
+        changeListeners.add(listener);
+    }
+
+    /** Registers a listener for {@link #deleted}. */
+    public void onDeletion(Consumer<String> listener) {
+        deletionListeners.add(listener);
+    }
+
+    /** Announces that a custom resource, such as {@code widgets.example.com}, is gone in all its versions. */
+    public void deleted(String groupResource) {
+        deletionListeners.forEach(listener -> listener.accept(groupResource));
     }
 
     private static Group merge(Group builtin, Group custom) {

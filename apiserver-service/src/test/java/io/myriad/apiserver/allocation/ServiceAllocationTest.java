@@ -17,12 +17,12 @@ class ServiceAllocationTest {
     /** Headless services need none. */
     private static final class NoAddresses implements AddressAllocator {
         @Override
-        public String allocate(String namespace, String service) {
+        public String allocate(String family, String namespace, String service) {
             throw new AssertionError("no address was asked for");
         }
 
         @Override
-        public String findFree() {
+        public String findFree(String family) {
             throw new AssertionError("no address was asked for");
         }
 

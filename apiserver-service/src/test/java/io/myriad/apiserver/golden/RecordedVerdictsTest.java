@@ -255,7 +255,7 @@ class RecordedVerdictsTest {
             Supplier<Registry> registry) {
         ObjectLookup lookup = new CatalogLookup(catalog);
         Random random = new Random(1);
-        WriteHooks services = new ServiceAllocation(new AddressObjects(AddressRange.parse("10.0.0.0/16"), lookup,
+        WriteHooks services = new ServiceAllocation(new AddressObjects(AddressRange.parseAll("10.0.0.0/16"), lookup,
                 new RegistryWriter(catalog, registry), random),
                 new PortBitmap(new InMemoryKeyValueStore(random), "/registry/ranges/servicenodeports", 30000, 32767,
                         random));

@@ -1,0 +1,144 @@
+package io.myriad.apiserver.aggregation;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.storage.LocalInformer;
+import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.apiserver.storage.ObjectStorage;
+
+/**
+ * Keeps a local APIService for each group version that CustomResourceDefinitions serve, and deletes it with the last of
+ * them. APIServices that users created are left alone. Several API servers may do this at the same time.
+ */
+public final class LocalApiServices implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(LocalApiServices.class);
+    private static final String AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged";
+    private static final int GROUP_PRIORITY = 1_000;
+    private static final int VERSION_PRIORITY = 100;
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
+    /** The results of a write that another API server has made unnecessary. */
+    private static final Set<StatusReason> HARMLESS = Set.of(StatusReason.ALREADY_EXISTS, StatusReason.NOT_FOUND,
+            StatusReason.CONFLICT);
+
+    /** What definitions serve. */
+    public interface Definitions {
+        /** The group versions that this server serves now, such as {@code example.com/v1}. */
+        Set<String> served();
+
+        /** Whether a stored definition serves a version. Slower than {@link #served}, but never behind APIServices. */
+        boolean isDefined(String group, String version);
+
+        /** Registers a listener for changes of {@link #served}. */
+        void onChange(Runnable listener);
+    }
+
+    private final Definitions definitions;
+    private final ObjectLookup lookup;
+    private final ObjectWriter writer;
+    private final Semaphore changed = new Semaphore(1);
+    private final LocalInformer informer;
+    private final Thread thread = Thread.ofVirtual().name("local-apiservices").unstarted(this::run);
+
+    /** @param storage where {@link Aggregator#API_SERVICES} are */
+    public LocalApiServices(Definitions definitions, ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer) {
+        this.definitions = definitions;
+        this.lookup = lookup;
+        this.writer = writer;
+        this.informer = new LocalInformer("local-apiservices", storage, LocalInformer.Handler.ofAny(changed::release));
+    }
+
+    /** Starts to reconcile in the background. */
+    public void start() {
+        definitions.onChange(changed::release);
+        informer.start();
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            boolean complete = true;
+            while (true) {
+                changed.tryAcquire(complete ? Long.MAX_VALUE : RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+                changed.drainPermits();
+                complete = Isolated.test(log, "register local APIServices, retrying", this::reconcile);
+            }
+        } catch (InterruptedException closed) {
+            log.debug("Local APIServices are no longer registered");
+        }
+    }
+
+    private boolean reconcile() {
+        Map<String, ObjectNode> missing = new TreeMap<>();
+        for (String groupVersion : definitions.served()) {
+            GroupVersionKind parts = GroupVersionKind.of(groupVersion, "");
+            missing.put(parts.version() + "." + parts.group(), apiService(parts.group(), parts.version()));
+        }
+        boolean complete = true;
+        for (ObjectNode existing : lookup.select(Aggregator.API_SERVICES, "", "", "")) {
+            String name = existing.path("metadata").path("name").asString("");
+            ObjectNode wanted = missing.remove(name);
+            if (!existing.path("metadata").path("labels").path(AUTOMANAGED).asString("").equals("true")) {
+                continue;
+            }
+            if (wanted == null) {
+                complete &= write(name, existing, false, () -> writer.delete(Aggregator.API_SERVICES, "", name));
+            } else if (!wanted.path("spec").equals(existing.path("spec"))) {
+                existing.set("spec", wanted.path("spec"));
+                complete &= write(name, wanted, true, () -> writer.update(Aggregator.API_SERVICES, "", existing));
+            }
+        }
+        for (Map.Entry<String, ObjectNode> wanted : missing.entrySet()) {
+            complete &= write(wanted.getKey(), wanted.getValue(), true,
+                    () -> writer.create(Aggregator.API_SERVICES, "", wanted.getValue()));
+        }
+        return complete;
+    }
+
+    /** Writes unless the stored definitions disagree: this server may be behind the one that wrote last. */
+    private boolean write(String name, JsonNode apiService, boolean defined, Runnable write) {
+        JsonNode spec = apiService.path("spec");
+        return Isolated.run(log, "write APIService " + name + ", retrying", () -> {
+            try {
+                if (definitions.isDefined(spec.path("group").asString(""),
+                        spec.path("version").asString("")) == defined) {
+                    write.run();
+                }
+            } catch (StatusException failure) {
+                if (!HARMLESS.contains(failure.status().reason())) {
+                    throw failure;
+                }
+            }
+        });
+    }
+
+    private static ObjectNode apiService(String group, String version) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", "apiregistration.k8s.io/v1")
+                .put("kind", "APIService");
+        object.putObject("metadata").put("name", version + "." + group).putObject("labels").put(AUTOMANAGED, "true");
+        object.putObject("spec").put("group", group).put("version", version)
+                .put("groupPriorityMinimum", GROUP_PRIORITY).put("versionPriority", VERSION_PRIORITY);
+        return object;
+    }
+
+    @Override
+    public void close() {
+        informer.close();
+        thread.interrupt();
+    }
+}
