@@ -6,8 +6,10 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -17,6 +19,8 @@ import java.util.function.ToIntFunction;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,20 +41,25 @@ import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.hollow.core.CommandEnds;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeApi;
 import io.myriad.hollow.core.NodeInput;
 import io.myriad.hollow.core.NodeLoop;
 import io.myriad.hollow.core.NodeObjects;
 import io.myriad.hollow.core.ObjectName;
+import io.myriad.hollow.core.PodCommands;
 import io.myriad.hollow.core.PodView;
 import io.myriad.hollow.core.PodViewReader;
+import io.myriad.hollow.program.ProgramExecutor;
 
 /**
  * Sends the kubelets' requests, with a limit for each kind of request, so that registrations and events never delay
  * the renewal of leases. Thread-safe.
  */
 final class ApiNodeWriter implements NodeApi {
+    private static final Logger log = LoggerFactory.getLogger(ApiNodeWriter.class);
+
     private static final GroupVersionResource TRUST_BUNDLES = new GroupVersionResource("certificates.k8s.io", "v1",
             "clustertrustbundles");
     private static final String LEASE_NAMESPACE = "kube-node-lease";
@@ -75,6 +84,8 @@ final class ApiNodeWriter implements NodeApi {
             + EVENT_CALLS_MAX;
     /** Events that wait; more are dropped, as kubelets drop them at their limit. */
     private static final int EVENTS_WAITING_MAX = 50_000;
+    /** Messages may repeat fields of a pod, which can be very long. */
+    private static final int EVENT_MESSAGE_LENGTH_MAX = 4_096;
     private static final long LEASE_TIMEOUT_MILLIS = 10_000;
     private static final byte[] NO_LEASE = {};
 
@@ -82,6 +93,7 @@ final class ApiNodeWriter implements NodeApi {
     private final ExistingNodes existing;
     private final PodViewReader reader;
     private final BehaviorFile behavior;
+    private final ProgramExecutor programs;
     private final InstantSource clock;
     private final CallGate nodeCalls = new CallGate(NODE_CALLS_MAX, Integer.MAX_VALUE);
     private final CallGate leaseCalls = new CallGate(LEASE_CALLS_MAX, Integer.MAX_VALUE);
@@ -93,10 +105,12 @@ final class ApiNodeWriter implements NodeApi {
     private Consumer<NodeInput> loop = input -> {};
     private BiConsumer<String, String> podListener = (namespace, name) -> {};
 
-    ApiNodeWriter(NodeClients clients, BehaviorFile behavior, InstantSource clock, MeterRegistry registry) {
+    ApiNodeWriter(NodeClients clients, BehaviorFile behavior, ProgramExecutor programs, InstantSource clock,
+            MeterRegistry registry) {
         this.clients = clients;
         this.existing = new ExistingNodes(clients.client(), ApiPath.of(Resources.NODES), leases());
         this.behavior = behavior;
+        this.programs = programs;
         this.reader = new PodViewReader(behavior.rules());
         this.clock = clock;
         this.eventNumber = new AtomicLong(clock.millis() * 1_000_000);
@@ -134,14 +148,31 @@ final class ApiNodeWriter implements NodeApi {
 
     private CompletableFuture<ApiResponse> send(int node, ApiRequest request,
             Function<Answer, @Nullable NodeInput> told) {
-        return clients.client(node).sendAsync(request).handle((response, error) -> {
-            NodeInput input = told.apply(new Answer(error == null ? response.code() : code(error),
-                    error == null ? response : null));
-            if (input != null) {
-                loop.accept(input);
-            }
+        CompletableFuture<ApiResponse> sent;
+        try {
+            sent = clients.client(node).sendAsync(request);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to send a request", e);
+            sent = CompletableFuture.failedFuture(e);
+        }
+        return sent.handle((response, error) -> {
+            tell(told, new Answer(error == null ? response.code() : code(error), error == null ? response : null));
             return response;
         });
+    }
+
+    /** An answer that cannot be read counts as none, so that the kubelet tries again. */
+    private void tell(Function<Answer, @Nullable NodeInput> told, Answer answer) {
+        NodeInput input;
+        try {
+            input = told.apply(answer);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to read an answer of the API server", e);
+            input = told.apply(new Answer(0, null));
+        }
+        if (input != null) {
+            loop.accept(input);
+        }
     }
 
     private static int code(Throwable error) {
@@ -177,18 +208,19 @@ final class ApiNodeWriter implements NodeApi {
         if (hasStagesFor("Node")) { // the first of them may wait for a node that is not ready
             body.withObject("status").remove("conditions");
         }
-        existing.listed().whenCompleteAsync((done, error) -> {
-            ApiObject known = error == null ? existing.takeNode(name) : null;
-            if (error != null) {
-                loop.accept(new NodeInput.Registered(node, code(error), false, false, "", "", NO_LEASE));
-            } else if (known == null) {
+        existing.listed().thenRunAsync(() -> {
+            ApiObject known = existing.takeNode(name);
+            if (known == null) {
                 create(node, name, body);
-            } else {
-                NodeInput registered = takeOver(node, name, body, known.content(), existing.takeLease(name));
-                if (registered != null) {
-                    loop.accept(registered);
-                }
+                return;
             }
+            NodeInput registered = takeOver(node, name, body, known.content(), existing.takeLease(name));
+            if (registered != null) {
+                loop.accept(registered);
+            }
+        }, Thread::startVirtualThread).exceptionallyAsync(error -> {
+            loop.accept(registered(node, new Answer(code(error), null), false, NO_LEASE));
+            return null;
         }, Thread::startVirtualThread);
     }
 
@@ -405,6 +437,20 @@ final class ApiNodeWriter implements NodeApi {
         });
     }
 
+    @Override
+    public Future<?> runCommands(int node, String namespace, PodCommands commands) {
+        CompletableFuture<CommandEnds> run = programs.submit(namespace, slot -> commands.run(slot::checkpoint));
+        run.whenCompleteAsync((ends, error) -> {
+            if (error == null) {
+                loop.accept(new NodeInput.CommandsRun(node, commands.key(), ends, ""));
+            } else if (!(error instanceof CancellationException)) {
+                log.error("Failed to run the commands of a pod in namespace {}", namespace, error);
+                loop.accept(new NodeInput.CommandsRun(node, commands.key(), null, error.toString()));
+            }
+        }, Thread::startVirtualThread); // never on the loop's thread, which would wait for its own mailbox
+        return run;
+    }
+
     // ---- events
 
     @Override
@@ -431,7 +477,9 @@ final class ApiNodeWriter implements NodeApi {
         event.putObject("metadata").put("namespace", namespace).put("name",
                 name + "." + Long.toHexString(eventNumber.incrementAndGet()));
         event.set("involvedObject", about);
-        event.put("reason", reason).put("message", message).put("type", type.text);
+        event.put("reason", reason)
+                .put("message", message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX)))
+                .put("type", type.text);
         event.putObject("source").put("component", "kubelet").put("host", node);
         event.put("firstTimestamp", Timestamps.format(now)).put("lastTimestamp", Timestamps.format(now)).put("count", 1)
                 .put("reportingComponent", "kubelet").put("reportingInstance", node);

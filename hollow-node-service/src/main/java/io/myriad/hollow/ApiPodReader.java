@@ -5,18 +5,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.hollow.core.ObjectName;
 import io.myriad.hollow.server.PodReader;
 
 /** Reads what the kubelets' clients ask for from the API. */
 record ApiPodReader(ApiClient client) implements PodReader {
     @Override
     public @Nullable ObjectNode pod(String namespace, String name) {
-        return client.find(ApiPath.of(Resources.PODS).in(namespace).named(name));
+        return find(Resources.PODS, namespace, name);
     }
 
     @Override
@@ -27,11 +29,17 @@ record ApiPodReader(ApiClient client) implements PodReader {
 
     @Override
     public @Nullable ObjectNode configMap(String namespace, String name) {
-        return client.find(ApiPath.of(Resources.CONFIG_MAPS).in(namespace).named(name));
+        return find(Resources.CONFIG_MAPS, namespace, name);
     }
 
     @Override
     public @Nullable ObjectNode secret(String namespace, String name) {
-        return client.find(ApiPath.of(Resources.SECRETS).in(namespace).named(name));
+        return find(Resources.SECRETS, namespace, name);
+    }
+
+    private @Nullable ObjectNode find(GroupVersionResource resource, String namespace, String name) {
+        return ObjectName.isPossible(namespace) && ObjectName.isPossible(name)
+                ? client.find(ApiPath.of(resource).in(namespace).named(name))
+                : null;
     }
 }

@@ -5,11 +5,17 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Lets only so many calls of one kind be under way at a time; others wait in order. The queue of a kind whose calls may
  * be lost is bounded. Thread-safe.
  */
 final class CallGate {
+    private static final Logger log = LoggerFactory.getLogger(CallGate.class);
+
     private final int callsMax;
     private final int waitingMax;
     private final Queue<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
@@ -41,19 +47,28 @@ final class CallGate {
         start(call);
     }
 
-    private void start(Supplier<CompletableFuture<?>> call) {
-        call.get().whenComplete((answer, error) -> {
-            Supplier<CompletableFuture<?>> next;
-            synchronized (this) {
-                next = waiting.poll();
-                if (next == null) {
-                    calls--;
+    /** Loops over calls that complete at once, as recursion would overflow the stack with a long queue. */
+    private void start(@Nullable Supplier<CompletableFuture<?>> first) {
+        for (Supplier<CompletableFuture<?>> call = first; call != null; call = next()) {
+            try {
+                CompletableFuture<?> answer = call.get();
+                if (!answer.isDone()) {
+                    answer.whenComplete((result, error) -> start(next()));
+                    return;
                 }
+            } catch (RuntimeException | Error e) {
+                log.error("Failed to start a call", e);
             }
-            if (next != null) {
-                start(next);
-            }
-        });
+        }
+    }
+
+    /** A call has ended: returns the one that takes its place, or null. */
+    private synchronized @Nullable Supplier<CompletableFuture<?>> next() {
+        Supplier<CompletableFuture<?>> next = waiting.poll();
+        if (next == null) {
+            calls--;
+        }
+        return next;
     }
 
     synchronized int calls() {

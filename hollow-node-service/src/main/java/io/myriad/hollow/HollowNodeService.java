@@ -19,6 +19,7 @@ import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.hollow.core.NodeLoop;
 import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
 import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StagePlayer;
@@ -28,6 +29,7 @@ import io.myriad.management.Service;
 public final class HollowNodeService implements Service {
     private static final long STOP_MILLIS = 5_000;
 
+    private final ProgramExecutor programs = new ProgramExecutor();
     private final NodeClients clients;
     private final NodeLoop loop;
     private final Thread thread;
@@ -52,7 +54,7 @@ public final class HollowNodeService implements Service {
         this.metricsText = metricsText;
         this.registry = registry;
         this.clients = new NodeClients(options, registry);
-        this.writer = new ApiNodeWriter(clients, options.behavior(), Clock.systemUTC(), registry);
+        this.writer = new ApiNodeWriter(clients, options.behavior(), programs, Clock.systemUTC(), registry);
         this.loop = new NodeLoop(options.profile(), options.nodes(), writer, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
@@ -90,7 +92,7 @@ public final class HollowNodeService implements Service {
             ClientAuthorizer authorizer = new ClientAuthorizer(clients.client());
             KubeletServer kubelets = KubeletServer.start(options.serving(), new ComponentPages(
                     Map.of("nodes", () -> readyNodes() == nodes()), metricsText, authorizer), authorizer,
-                    new ApiPodReader(clients.client()), network::has, Clock.systemUTC(), registry);
+                    new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
             writer.podsSeenBy(kubelets::podChanged);
             server = kubelets;
         }
@@ -115,6 +117,7 @@ public final class HollowNodeService implements Service {
         if (server != null) {
             server.close();
         }
+        programs.close();
         clients.closeInformers();
         players.forEach(StagePlayer::close);
         if (events != null) {

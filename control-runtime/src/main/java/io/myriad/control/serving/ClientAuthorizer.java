@@ -63,10 +63,10 @@ public final class ClientAuthorizer {
             return new Access("nonResourceAttributes", Map.of("path", path, "verb", "get"));
         }
 
-        /** To use a part of the API of all kubelets, such as {@code stats}. */
-        public static Access ofNodes(String verb, String subresource) {
-            return new Access("resourceAttributes",
-                    Map.of("version", "v1", "resource", "nodes", "subresource", subresource, "verb", verb));
+        /** To use a part of a kubelet's API, such as {@code stats}; an empty name stands for all nodes. */
+        public static Access ofNode(String name, String verb, String subresource) {
+            return new Access("resourceAttributes", Map.of("version", "v1", "resource", "nodes", "name", name,
+                    "subresource", subresource, "verb", verb));
         }
     }
 

@@ -129,6 +129,12 @@ public final class ComponentPages {
         return one.isEmpty() ? all(name, wanted, request.query) : one(one, wanted.get(one));
     }
 
+    /** The metrics at a path, for a client that the caller has authorized itself; null if there are none. */
+    public @Nullable Page metrics(String path) {
+        Supplier<String> figures = metrics.get(path);
+        return figures == null ? null : new Page(200, MetricsText.TYPE, figures.get());
+    }
+
     private Page restricted(Request request) {
         Supplier<String> figures = metrics.get(request.path);
         return switch (readers.authorize(request.certificate, request.token(),

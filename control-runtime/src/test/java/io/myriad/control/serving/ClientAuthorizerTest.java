@@ -66,7 +66,7 @@ class ClientAuthorizerTest {
     @Test
     void whatAClientMayDoIsNotWhatItMayRead() {
         authorizer.authorize(null, "good", METRICS);
-        authorizer.authorize(null, "good", Access.ofNodes("get", "stats"));
+        authorizer.authorize(null, "good", Access.ofNode("node-0", "get", "stats"));
 
         assertThat(asked.getLast().path("spec").path("resourceAttributes").path("subresource").asString())
                 .isEqualTo("stats");

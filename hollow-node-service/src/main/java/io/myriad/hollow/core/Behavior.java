@@ -56,6 +56,11 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
         return new Behavior(refused, -1, -1, 0, -1, Fault.IMAGE_NAME, probes, problems);
     }
 
+    /** Whether it says how the containers end, so that their commands do not count. */
+    boolean overridesCommands() {
+        return runSeconds >= 0 || exitCode >= 0 || fault != Fault.NONE;
+    }
+
     /** Whether a container of the pod behaves so; the others just run. */
     boolean concerns(Container one) {
         return container.isEmpty() || container.equals(one.name());

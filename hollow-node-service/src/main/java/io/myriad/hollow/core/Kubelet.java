@@ -2,8 +2,10 @@ package io.myriad.hollow.core;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +59,8 @@ final class Kubelet {
     /** The one being written puts something right. */
     private boolean correcting;
     private TimingWheel.@Nullable Timer nextReport;
+    private TimingWheel.@Nullable Timer nextRenewal;
+    private boolean watchesPods;
     private boolean gone;
     private @Nullable PodAddresses addresses;
 
@@ -80,6 +84,7 @@ final class Kubelet {
             case NodeInput.StatusDiffers differs -> statusDiffers(differs.version());
             case NodeInput.PodSeen seen -> podSeen(seen);
             case NodeInput.ObjectRead read -> context.objects().read(read);
+            case NodeInput.CommandsRun run -> context.commands().finished(run);
             case NodeInput.PodWritten written -> {
                 context.podWrites().answered();
                 PodWorker pod = pods.get(written.uid());
@@ -87,6 +92,17 @@ final class Kubelet {
                     pod.written(written.code());
                 }
             }
+        }
+    }
+
+    /** Resumes registration, renewals and reports after an unexpected error, which may have interrupted any of them. */
+    void recover() {
+        if (watchesPods) {
+            reporting = false;
+            renewAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
+            reportAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
+        } else {
+            retry(this::start);
         }
     }
 
@@ -111,7 +127,10 @@ final class Kubelet {
         addresses = new PodAddresses(range);
         context.api().nodeEvent(name, uid, "Starting", "Starting kubelet.");
         writeLease();
-        context.api().watchPods(index, name);
+        if (!watchesPods) {
+            context.api().watchPods(index, name);
+            watchesPods = true;
+        }
         if (registered.created()) {
             context.api().nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
             reportLater();
@@ -136,11 +155,11 @@ final class Kubelet {
 
     private void report() {
         if (!gone && !reporting) {
-            reporting = true;
             correcting = isWrong();
-            lost = false;
             context.api().patchNode(index, name,
                     NodeObjects.heartbeat(context.profile(), correcting, context.clock().instant()));
+            reporting = true;
+            lost = false;
         }
     }
 
@@ -161,7 +180,7 @@ final class Kubelet {
         } else {
             reportLater();
             if (correcting) {
-                pods.values().forEach(PodWorker::compare);
+                pods.values().forEach(pod -> pod.guard(PodWorker::compare));
             }
         }
     }
@@ -193,6 +212,13 @@ final class Kubelet {
         }
     }
 
+    private void renewAfter(long delayMillis) {
+        if (nextRenewal != null) {
+            nextRenewal.cancel();
+        }
+        nextRenewal = context.wheel().afterAtLeast(delayMillis, RENEWALS_TOGETHER_MILLIS, this::renew);
+    }
+
     private void renew() {
         if (!gone) {
             writeLease();
@@ -214,8 +240,8 @@ final class Kubelet {
             long next = first || late
                     ? (long) (interval * context.random().nextDouble())
                     : context.jittered(interval, RENEWAL_JITTER);
-            context.wheel().afterAtLeast(next, RENEWALS_TOGETHER_MILLIS, this::renew);
-            pods.values().forEach(PodWorker::review);
+            renewAfter(next);
+            pods.values().forEach(pod -> pod.guard(PodWorker::review));
             if (hadEnded) {
                 lost = true; // the watch that would say so may come back last
                 report();
@@ -247,7 +273,7 @@ final class Kubelet {
         }
         PodAddresses range = addresses;
         if (now != null && range != null) {
-            pods.computeIfAbsent(now.uid(), added -> new PodWorker(now, this, range)).seen(now);
+            pods.computeIfAbsent(now.uid(), added -> new PodWorker(now, this, range)).guard(worker -> worker.seen(now));
         }
     }
 
@@ -258,8 +284,10 @@ final class Kubelet {
 
     /** Whether another pod has one of the ports. */
     boolean hasTaken(PodWorker worker, List<HostPort> ports) {
-        return pods.values().stream().filter(other -> other != worker).flatMap(other -> other.hostPorts().stream())
-                .anyMatch(taken -> ports.stream().anyMatch(taken::conflictsWith));
+        Set<HostPort> taken = new HashSet<>();
+        pods.values().stream().filter(other -> other != worker)
+                .forEach(other -> other.hostPorts().forEach(port -> taken.addAll(port.claims())));
+        return ports.stream().flatMap(port -> port.conflicts().stream()).anyMatch(taken::contains);
     }
 
     /** Why the node cannot give a pod of its own the resources of a spec, or empty. */

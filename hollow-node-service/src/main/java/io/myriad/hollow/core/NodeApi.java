@@ -1,5 +1,6 @@
 package io.myriad.hollow.core;
 
+import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -52,6 +53,9 @@ public interface NodeApi {
 
     /** Looks for an object that pods refer to; {@link NodeInput.ObjectRead} follows. */
     void readObject(int node, ObjectName object);
+
+    /** Runs the commands of a pod on another thread; {@link NodeInput.CommandsRun} follows unless they are cancelled. */
+    Future<?> runCommands(int node, String namespace, PodCommands commands);
 
     /** Records an event about a node. */
     void nodeEvent(String node, String uid, String reason, String message);

@@ -53,6 +53,14 @@ public sealed interface NodeInput {
      */
     record ObjectRead(int node, ObjectName object, int code, Set<String> keys) implements NodeInput {}
 
+    /**
+     * The commands with a {@linkplain PodCommands#key key} were run, or not.
+     *
+     * @param ends null after an unexpected error
+     * @param problem that error, or empty
+     */
+    record CommandsRun(int node, String key, @Nullable CommandEnds ends, String problem) implements NodeInput {}
+
     /** A pod's status was written, or the pod deleted, or not. */
     record PodWritten(int node, String uid, int code) implements NodeInput {}
 }

@@ -49,7 +49,7 @@ public final class NodeLoop {
         this.profile = profile;
         this.wheel = new TimingWheel(nowMillis);
         KubeletContext context = new KubeletContext(profile, api, wheel, clock, random,
-                new ReferencedObjects(api, wheel), podWrites);
+                new ReferencedObjects(api, wheel), podWrites, new CommandResults(api));
         this.kubelets = new Kubelet[nodes];
         for (int i = 0; i < nodes; i++) {
             kubelets[i] = new Kubelet(i, context);
@@ -91,7 +91,12 @@ public final class NodeLoop {
         wheel.advance(nowMillis);
         int until = Math.min(startedNodes + STARTS_PER_STEP, kubelets.length);
         while (startedNodes < until) {
-            kubelets[startedNodes++].start();
+            Kubelet kubelet = kubelets[startedNodes++];
+            try {
+                kubelet.start();
+            } catch (RuntimeException | Error e) {
+                recover(kubelet, e);
+            }
         }
         batch.clear();
         mailbox.drainTo(batch, INPUTS_PER_STEP);
@@ -105,11 +110,16 @@ public final class NodeLoop {
         int hadPods = kubelet.pods();
         try {
             kubelet.handle(input);
-        } catch (RuntimeException e) {
-            log.error("{}: unexpected error while handling {}", kubelet.name, input, e);
+        } catch (RuntimeException | Error e) {
+            recover(kubelet, e);
         }
         readyNodes += (kubelet.isReady() ? 1 : 0) - (wasReady ? 1 : 0);
         pods += kubelet.pods() - hadPods;
+    }
+
+    private static void recover(Kubelet kubelet, Throwable error) {
+        log.error("Unexpected error in the kubelet of {}", kubelet.name, error);
+        kubelet.recover();
     }
 
     /** How many nodes have been registered and have a lease. Any thread. */

@@ -1,6 +1,7 @@
 package io.myriad.hollow.core;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,139 +9,138 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.LimitException;
+import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.shell.CommandRun;
 import io.myriad.hollow.shell.ContainerContent;
 import io.myriad.hollow.shell.PodFields;
+import io.myriad.hollow.shell.VariableReferences;
 
-/** How long the containers of a pod run, and with which exit code they end, as far as their commands tell. Thread-safe. */
-final class PodCommands {
-    /** Ends that are kept, as each pod is read many times; then the collection starts anew. */
-    private static final int KNOWN_MAX = 4_096;
+/**
+ * The commands of a pod's containers, with all that decides how they end. Reading them from a pod runs nothing.
+ *
+ * @param key equal for pods of one namespace whose commands end alike
+ * @param containers the relevant fields of the containers as JSON, which is small to keep for every pod
+ * @param fields the values that variables take from the pod's metadata, by field path
+ */
+public record PodCommands(String key, String containers, SortedMap<String, String> fields) {
+    /** The work after which a pod's remaining containers are not run. */
+    private static final long POD_WORK_MAX = 2 * CommandRun.WORK_MAX;
+    /** The exit code of a container whose process cannot be started. */
+    private static final int START_ERROR = 128;
 
-    /**
-     * How a container ends.
-     *
-     * @param seconds after how long, or -1 if its command does not tell
-     */
-    private record End(long seconds, int exitCode) {
-        static final End UNKNOWN = new End(-1, 0);
-    }
-
-    /**
-     * What decides how a container ends.
-     *
-     * @param elsewhere variables whose values are not known
-     * @param mounts where there are files that are not known
-     */
-    private record Program(List<String> words, Map<String, String> environment, Set<String> elsewhere,
-            boolean moreVariables, List<String> mounts) {}
-
-    private final Map<Program, End> known = new ConcurrentHashMap<>();
-
-    /** The behavior of a pod whose containers end, completed by what their commands do. Annotations come first. */
-    Behavior complete(Behavior asked, JsonNode pod) {
+    /** The commands of a pod without the values of its metadata; null if no container has one that may end. */
+    static @Nullable PodCommands of(JsonNode pod) {
         JsonNode spec = pod.path("spec");
-        if (asked.runSeconds() >= 0 || asked.exitCode() >= 0 || asked.fault() != Behavior.Fault.NONE) {
-            return asked;
-        }
-        if (RestartPolicy.of(spec.path("restartPolicy").asString("")) == RestartPolicy.ALWAYS) {
-            return restarting(asked, pod);
-        }
-        long seconds = 0;
-        int exitCode = 0;
+        boolean restarts = RestartPolicy.of(spec.path("restartPolicy").asString("")) == RestartPolicy.ALWAYS;
+        ArrayNode containers = JsonNodeFactory.instance.arrayNode();
+        SortedMap<String, String> fields = new TreeMap<>();
         for (JsonNode container : spec.path("containers")) {
-            End end = end(container, new Variables(pod, container));
-            seconds = Math.max(seconds, end.seconds());
-            exitCode = exitCode == 0 ? end.exitCode() : exitCode;
-        }
-        return seconds == 0 && exitCode == 0
-                ? asked
-                : asked.ending(asked.container(), seconds == 0 ? -1 : (int) Math.min(seconds, Integer.MAX_VALUE),
-                        exitCode == 0 ? -1 : exitCode);
-    }
-
-    /** Whether {@link #complete} may look at a pod's metadata, so that its spec alone does not tell how it ends. */
-    static boolean dependOnMetadata(JsonNode spec) {
-        return RestartPolicy.of(spec.path("restartPolicy").asString("")) != RestartPolicy.ALWAYS
-                && spec.path("containers").valueStream()
-                        .flatMap(container -> container.path("env").valueStream())
-                        .anyMatch(variable -> isMetadata(variable.path("valueFrom")));
-    }
-
-    private static boolean isMetadata(JsonNode source) {
-        return source.path("fieldRef").path("fieldPath").asString("").startsWith("metadata.");
-    }
-
-    /** The behavior if containers are always restarted: of those that end, the first does so and the others run. */
-    private Behavior restarting(Behavior asked, JsonNode pod) {
-        JsonNode containers = pod.path("spec").path("containers");
-        for (JsonNode container : containers) {
-            String name = container.path("name").asString("");
-            if (!mayEnd(container) || !asked.container().isEmpty() && !asked.container().equals(name)) {
+            List<String> words = restarts && !mayEnd(container) ? List.of() : CommandRun.words(container);
+            if (words.isEmpty()) {
                 continue;
             }
-            End end = end(container, Variables.ofTemplate(container));
-            if (end.seconds() >= 0 && end.seconds() <= Integer.MAX_VALUE) {
-                return asked.ending(containers.size() == 1 ? "" : name,
-                        end.seconds() == 0 ? -1 : (int) end.seconds(), end.exitCode());
+            ObjectNode kept = containers.addObject().put("name", container.path("name").asString(""))
+                    .put("envFrom", container.has("envFrom"));
+            words.forEach(kept.putArray("words")::add);
+            ContainerContent.mounts(container).forEach(kept.putArray("mounts")::add);
+            kept.putArray("env").addAll(container.path("env").values());
+            for (JsonNode variable : container.path("env")) {
+                // Pods that restart ignore their metadata, so that ten thousand replicas run their command once.
+                if (!restarts && fieldPath(variable).startsWith("metadata.")) {
+                    fields.put(fieldPath(variable), "");
+                }
             }
         }
-        return asked;
+        if (containers.isEmpty()) {
+            return null;
+        }
+        String text = containers.toString();
+        return new PodCommands(Digest.of(pod.path("metadata").path("namespace").asString("") + text), text, fields);
     }
 
-    /** Most containers run what their image says, and this is asked for every pod. Others wait for what somebody types. */
+    /** Most containers run what their image says. Others wait for what somebody types. */
     private static boolean mayEnd(JsonNode container) {
         return (container.has("command") || container.has("args")) && !container.path("stdin").asBoolean(false)
                 && !container.path("tty").asBoolean(false);
     }
 
-    private End end(JsonNode container, Variables variables) {
-        Program program = new Program(CommandRun.words(container), variables.environment, variables.elsewhere,
-                container.has("envFrom"), container.path("volumeMounts").valueStream()
-                        .map(mount -> mount.path("mountPath").asString("")).toList());
-        End end = known.get(program);
-        if (end == null) {
-            CommandRun run = CommandRun.of(program.words(), variables, Instant.EPOCH);
-            end = run == null ? End.UNKNOWN : new End(run.duration().toSeconds(), run.exitCode());
-            if (known.size() >= KNOWN_MAX) {
-                known.clear();
-            }
-            known.put(program, end);
+    private static String fieldPath(JsonNode variable) {
+        return variable.path("valueFrom").path("fieldRef").path("fieldPath").asString("");
+    }
+
+    /** The same commands with the values of a pod's metadata. */
+    PodCommands withMetadata(JsonNode pod) {
+        SortedMap<String, String> values = new TreeMap<>();
+        ArrayNode identity = JsonNodeFactory.instance.arrayNode().add(key);
+        for (String path : fields.keySet()) {
+            String value = PodFields.field(pod, path);
+            values.put(path, value);
+            identity.add(value);
         }
-        return end;
+        return new PodCommands(Digest.of(identity.toString()), containers, values);
+    }
+
+    /**
+     * Runs the commands in simulated time. This may take a moment, and belongs on the {@link ProgramExecutor}.
+     *
+     * @param checkpoint see {@link Budget}
+     */
+    public CommandEnds run(Runnable checkpoint) {
+        List<CommandEnds.End> ends = new ArrayList<>();
+        long spent = 0;
+        for (JsonNode container : JsonMapper.shared().readTree(containers)) {
+            if (spent >= POD_WORK_MAX) {
+                break;
+            }
+            String name = container.path("name").asString("");
+            Budget budget = new Budget(CommandRun.WORK_MAX, checkpoint, bytes -> true);
+            try {
+                CommandRun run = CommandRun.of(texts(container.path("words")), new Variables(container, fields, budget),
+                        Instant.EPOCH, budget);
+                if (run != null) {
+                    ends.add(new CommandEnds.End(name, run.duration().toSeconds(), run.exitCode(), ""));
+                }
+            } catch (LimitException e) {
+                ends.add(new CommandEnds.End(name, 0, START_ERROR, String.valueOf(e.getMessage())));
+                spent += CommandRun.WORK_MAX;
+            }
+            spent += budget.spent();
+        }
+        return new CommandEnds(ends);
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asString).toList();
     }
 
     /** The variables that the pod itself has; the rest would have to be read from the API. */
     private static final class Variables implements ContainerContent {
-        private final JsonNode container;
+        private final boolean envFrom;
+        private final List<String> mounts;
         private final Map<String, String> environment = new LinkedHashMap<>(IMAGE_VARIABLES);
         /** Variables with values that are not in the pod, or that would make an end of its own for each pod. */
         private final Set<String> elsewhere = new HashSet<>(Set.of(HOSTNAME));
 
-        Variables(JsonNode pod, JsonNode container) {
-            this(container, source -> isMetadata(source) ? PodFields.value(pod, container, source) : null);
-        }
-
-        /** Those that all pods of a controller have, so that ten thousand pods run their command once. */
-        static Variables ofTemplate(JsonNode container) {
-            return new Variables(container, source -> null);
-        }
-
-        /** @param values the value of a {@code valueFrom}, or null if it is elsewhere */
-        private Variables(JsonNode container, Function<JsonNode, @Nullable String> values) {
-            this.container = container;
+        Variables(JsonNode container, Map<String, String> fields, Budget budget) {
+            this.envFrom = container.path("envFrom").asBoolean(false);
+            this.mounts = texts(container.path("mounts"));
+            VariableReferences references = new VariableReferences(budget);
             for (JsonNode variable : container.path("env")) {
                 String name = variable.path("name").asString("");
-                JsonNode source = variable.path("valueFrom");
-                String value = source.isMissingNode()
-                        ? ContainerContent.expand(variable.path("value").asString(""), environment)
-                        : values.apply(source);
+                String value = variable.has("valueFrom")
+                        ? fields.get(fieldPath(variable))
+                        : references.expand(variable.path("value").asString(""), environment);
                 if (value == null) {
                     elsewhere.add(name);
                 } else {
@@ -161,7 +161,7 @@ final class PodCommands {
 
         @Override
         public boolean hides(String variable) {
-            return elsewhere.contains(variable) || container.has("envFrom");
+            return envFrom || elsewhere.contains(variable);
         }
 
         @Override
@@ -170,8 +170,8 @@ final class PodCommands {
         }
 
         @Override
-        public boolean isMounted(String path) {
-            return ContainerContent.isMounted(container, path);
+        public List<String> mounts() {
+            return mounts;
         }
     }
 }

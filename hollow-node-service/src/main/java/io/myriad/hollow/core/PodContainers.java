@@ -133,7 +133,7 @@ final class PodContainers {
             context().objects().check(worker.kubelet().index, spec().references(), missing -> {
                 looking = false;
                 if (state != State.RUNNING && state != State.ENDED) {
-                    start(missing);
+                    worker.guard(guarded -> start(missing));
                 }
             });
         }
@@ -512,6 +512,6 @@ final class PodContainers {
         if (timer != null) {
             timer.cancel();
         }
-        timer = task == null ? null : context().wheel().after(delayMillis, task);
+        timer = task == null ? null : worker.after(delayMillis, task);
     }
 }

@@ -63,6 +63,12 @@ record PodEvents(NodeApi api, String node) {
         }
     }
 
+    /** The process of one container could not be started. */
+    void startFailed(PodView pod, String container, String problem) {
+        api.podEvent(node, pod, "spec.containers{" + container + "}", EventType.WARNING, "Failed",
+                "Error: failed to start container: " + problem);
+    }
+
     /** An image has a name that no image can have. */
     void imageRefused(PodView pod, String list, Container container) {
         event(pod, list, container, EventType.WARNING, "InspectFailed", ImageName.problem(container.image()));

@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What a pod wants of its kubelet. The pods of a controller share one.
@@ -20,6 +21,17 @@ import tools.jackson.databind.JsonNode;
 record PodSpec(List<Container> containers, List<Container> initContainers, List<Container> ephemeralContainers,
         RestartPolicy restartPolicy, boolean hostNetwork, long activeDeadlineSeconds, JsonNode resources,
         Behavior behavior, List<Reference> references, List<HostPort> hostPorts) {
+    /** Stands in for the spec of a pod that cannot be read. */
+    static final PodSpec EMPTY = new PodSpec(List.of(), List.of(), List.of(), RestartPolicy.NEVER, false, -1,
+            MissingNode.getInstance(), Behavior.ORDINARY, List.of(), List.of());
+
+    PodSpec with(Behavior other) {
+        return other.equals(behavior)
+                ? this
+                : new PodSpec(containers, initContainers, ephemeralContainers, restartPolicy, hostNetwork,
+                        activeDeadlineSeconds, resources, other, references, hostPorts);
+    }
+
     /** Whether the same programs run. */
     boolean hasImagesOf(PodSpec other) {
         return images(containers).equals(images(other.containers));

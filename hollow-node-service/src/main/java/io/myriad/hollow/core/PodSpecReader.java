@@ -13,15 +13,15 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 
-/** Makes a {@link PodSpec} of an API object. What differs between pods of one controller stays out. Thread-safe. */
+/** Makes a {@link PodSpec} of an API object. What differs between pods of one controller stays out. */
 final class PodSpecReader {
     /** The volume with a service account's token is named so, with a random end. */
     static final String TOKEN_VOLUME = "kube-api-access-";
 
-    private final PodCommands commands = new PodCommands();
+    private PodSpecReader() {}
 
     /** @param annotations those of the pod, and those that a rule gives it */
-    PodSpec read(JsonNode pod, JsonNode annotations) {
+    static PodSpec read(JsonNode pod, JsonNode annotations) {
         JsonNode spec = pod.path("spec");
         return new PodSpec(containers(spec, "containers"), containers(spec, "initContainers"),
                 containers(spec, "ephemeralContainers"), RestartPolicy.of(spec.path("restartPolicy").asString("")),
@@ -31,7 +31,7 @@ final class PodSpecReader {
                 hostPorts(spec));
     }
 
-    private Behavior behavior(JsonNode pod, JsonNode annotations) {
+    private static Behavior behavior(JsonNode pod, JsonNode annotations) {
         Behavior asked = BehaviorReader.read(annotations, pod.path("spec"));
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : pod.path("spec").path(list)) {
@@ -40,7 +40,7 @@ final class PodSpecReader {
                 }
             }
         }
-        return commands.complete(asked, pod);
+        return asked;
     }
 
     private static List<Container> containers(JsonNode spec, String list) {

@@ -1,10 +1,6 @@
 package io.myriad.hollow.core;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -52,16 +48,21 @@ final class PodStatuses {
         if (!pod.spec().initContainers().isEmpty()) {
             ArrayNode init = status.putArray("initContainerStatuses");
             Container first = run.containers().initializing() ? pod.spec().blockingInitContainer() : null;
-            List<Container> done = first == null ? List.of() : pod.spec().initContainersBefore(first);
+            boolean beforeFirst = first != null;
             for (Container container : pod.spec().initContainers()) {
+                ObjectNode one;
                 if (container.equals(first)) {
-                    container(init, pod, container, run.containers().state(), run.containers().last(),
+                    beforeFirst = false;
+                    one = container(init, pod, container, run.containers().state(), run.containers().last(),
                             run.containers().restarts(),
                             container.resources());
                 } else {
-                    boolean begun = run.containers().areInitialized() || done.contains(container);
-                    container(init, pod, container, begun ? initState(container, run) : WAITING, null, 0,
+                    boolean begun = run.containers().areInitialized() || beforeFirst;
+                    one = container(init, pod, container, begun ? initState(container, run) : WAITING, null, 0,
                             container.resources());
+                }
+                if (!container.sidecar() && one.path("state").path("terminated").path("exitCode").asInt(-1) == 0) {
+                    one.put("ready", true);
                 }
             }
         }
@@ -96,6 +97,16 @@ final class PodStatuses {
         ObjectNode patch = patch(pod);
         patch.putObject("status").put("observedGeneration", pod.generation()).put("phase", "Failed")
                 .put("reason", failure.reason()).put("message", failure.message());
+        return patch;
+    }
+
+    /** The node has given up a pod, which may have been ready. */
+    static ObjectNode abandoned(PodView pod, PodFailure failure, Instant now) {
+        ObjectNode patch = rejected(pod, failure);
+        ArrayNode conditions = patch.withObject("status").putArray("conditions");
+        for (String type : List.of("Ready", "ContainersReady")) {
+            condition(conditions, pod, type, false, "PodFailed", "", now);
+        }
         return patch;
     }
 
@@ -255,7 +266,7 @@ final class PodStatuses {
             }
             case ContainerState.Terminated terminated -> {
                 terminated(now, pod, container, terminated);
-                yield terminated.exitCode() == 0 && isInit(pod, container);
+                yield false;
             }
         };
         ObjectNode before = one.putObject("lastState");
@@ -266,7 +277,7 @@ final class PodStatuses {
                 .put("started", state instanceof ContainerState.Running running
                         && running.health() != ContainerState.Health.STARTING);
         if (!(state instanceof ContainerState.Waiting) || last != null) { // it has been made
-            one.put("imageID", container.image() + "@sha256:" + digest(container.image()))
+            one.put("imageID", container.image() + "@sha256:" + Digest.of(container.image()))
                     .put("containerID", id(pod, container, restarts)).set("resources", resources);
             if (resources.has("requests")) {
                 one.set("allocatedResources", resources.path("requests"));
@@ -275,10 +286,6 @@ final class PodStatuses {
         }
         volumeMounts(one, pod, container);
         return one;
-    }
-
-    private static boolean isInit(PodView pod, Container container) {
-        return !container.sidecar() && pod.spec().initContainers().contains(container);
     }
 
     private static void volumeMounts(ObjectNode status, PodView pod, Container container) {
@@ -306,7 +313,7 @@ final class PodStatuses {
     }
 
     private static String id(PodView pod, Container container, int restarts) {
-        return "containerd://" + digest(pod.uid() + '/' + container.name() + '/' + restarts);
+        return "containerd://" + Digest.of(pod.uid() + '/' + container.name() + '/' + restarts);
     }
 
     private static ObjectNode patch(PodView pod) {
@@ -323,12 +330,4 @@ final class PodStatuses {
         return "[" + String.join(" ", containers.stream().map(Container::name).toList()) + "]";
     }
 
-    private static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every JDK has it
-        }
-    }
 }

@@ -19,11 +19,22 @@ import tools.jackson.databind.node.ObjectNode;
  * @param scheduled whether its status says that it was scheduled
  * @param ready whether its status says that it is ready
  * @param ruled the annotations that a rule gives it, to be written with its first status; or null
+ * @param commands those of its containers, if they may end; or null
+ * @param problem why its spec cannot be read, or empty
  */
 public record PodView(String uid, String namespace, String name, long generation, PodSpec spec, String tokenVolume,
         String gateProblem, boolean terminating, long graceSeconds, String phase, String address, long acceptedMillis,
         long startedMillis, int restartCount, boolean scheduled, boolean ready,
-        @Nullable ObjectNode ruled) {
+        @Nullable ObjectNode ruled,
+        @Nullable PodCommands commands, String problem) {
+    @SuppressWarnings("ReferenceEquality") // only saves a copy
+    PodView with(PodSpec other) {
+        return other == spec
+                ? this
+                : new PodView(uid, namespace, name, generation, other, tokenVolume, gateProblem, terminating,
+                        graceSeconds, phase, address, acceptedMillis, startedMillis, restartCount, scheduled, ready,
+                        ruled, commands, problem);
+    }
     boolean hasEnded() {
         return phase.equals("Succeeded") || phase.equals("Failed");
     }

@@ -6,8 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,8 +26,10 @@ import io.myriad.api.schema.Schema;
  * thousand pods of a few controllers stay small. Thread-safe.
  */
 public final class PodViewReader {
-    /** Values that are kept to be shared; then the collection starts anew. */
-    private static final int SHARED_MAX = 65_536;
+    private static final Logger log = LoggerFactory.getLogger(PodViewReader.class);
+
+    /** The size as text of the values that are kept to be shared; then the collection starts anew. */
+    private static final int SHARED_BYTES_MAX = 8 << 20;
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
     /** What {@link PodSpecReader} looks at. */
     private static final FieldMask SPEC = new FieldMask(POD, List.of("metadata.namespace", "metadata.annotations",
@@ -36,12 +41,13 @@ public final class PodViewReader {
                     "spec.initContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
                     "spec.ephemeralContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME));
 
-    /** @param exact whether it holds for all pods with the same spec */
-    private record SharedSpec(PodSpec spec, boolean exact) {}
+    /** What is read from the spec and the annotations of a pod. */
+    private record Wanted(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruled, String problem) {}
 
     private final Map<Object, Object> shared = new ConcurrentHashMap<>();
-    private final PodSpecReader reader = new PodSpecReader();
-    private final SharedParts<SharedSpec> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
+
+    private final SharedParts<Wanted> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
+    private final AtomicLong sharedBytes = new AtomicLong();
     private final BehaviorRules rules;
 
     /** A reader of pods to which these rules apply. */
@@ -49,7 +55,7 @@ public final class PodViewReader {
         this.rules = rules;
     }
 
-    /** The view of a pod. */
+    /** The view of a pod. One whose spec cannot be read has a {@linkplain PodView#problem problem}. */
     public PodView read(ObjectBytes object) {
         ObjectView pod = object.view(POD);
         ObjectView metadata = pod.at("metadata");
@@ -69,34 +75,45 @@ public final class PodViewReader {
             conditions.putIfAbsent(condition.at("type").text(), condition.at("status").text());
         }
         long acceptedMillis = millis(status.at("startTime"));
-        ObjectNode ruled = acceptedMillis > 0 || rules.isEmpty() ? null : rules.annotations(pod.tree());
+        Wanted wanted;
+        try {
+            wanted = wanted(object, pod, acceptedMillis == 0);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to read pod {}/{}", metadata.at("namespace").text(), metadata.at("name").text(), e);
+            wanted = new Wanted(PodSpec.EMPTY, null, null, e.toString());
+        }
         return new PodView(metadata.at("uid").text(), share(metadata.at("namespace").text()),
-                metadata.at("name").text(), metadata.at("generation").integer(), spec(object, pod, ruled),
+                metadata.at("name").text(), metadata.at("generation").integer(), wanted.spec,
                 tokenVolume(spec.at("volumes")), share(gateProblem(spec.at("readinessGates"), conditions)),
                 metadata.at("deletionTimestamp").isPresent(), metadata.at("deletionGracePeriodSeconds").integer(),
                 share(status.at("phase").text()), status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0,
                 restartCount, "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")),
-                ruled);
+                wanted.ruled, wanted.commands, wanted.problem);
     }
 
-    private PodSpec spec(ObjectBytes object, ObjectView pod, @Nullable ObjectNode ruled) {
-        if (ruled == null) {
-            SharedSpec known = specs.of(object);
-            if (known.exact) {
-                return known.spec;
-            }
+    /** @param isNew whether rules apply to the pod */
+    private Wanted wanted(ObjectBytes object, ObjectView pod, boolean isNew) {
+        Wanted common = specs.of(object);
+        PodCommands commands = common.commands;
+        boolean needsMetadata = commands != null && !commands.fields().isEmpty();
+        boolean appliesRules = isNew && !rules.isEmpty();
+        if (!needsMetadata && !appliesRules) {
+            return common;
         }
         JsonNode tree = pod.tree();
-        JsonNode annotations = tree.path("metadata").path("annotations");
+        ObjectNode ruled = appliesRules ? rules.annotations(tree) : null;
+        PodSpec spec = common.spec;
         if (ruled != null) {
-            annotations = annotations instanceof ObjectNode own ? own.deepCopy().setAll(ruled) : ruled;
+            JsonNode own = tree.path("metadata").path("annotations");
+            spec = share(
+                    PodSpecReader.read(tree, own instanceof ObjectNode all ? all.deepCopy().setAll(ruled) : ruled));
         }
-        return share(reader.read(tree, annotations));
+        return new Wanted(spec, commands != null && needsMetadata ? commands.withMetadata(tree) : commands, ruled, "");
     }
 
-    private SharedSpec sharedSpec(JsonNode pod) {
-        return new SharedSpec(share(reader.read(pod, pod.path("metadata").path("annotations"))),
-                !PodCommands.dependOnMetadata(pod.path("spec")));
+    private Wanted sharedSpec(JsonNode pod) {
+        return new Wanted(share(PodSpecReader.read(pod, pod.path("metadata").path("annotations"))),
+                PodCommands.of(pod), null, "");
     }
 
     /** The random end of the token volume's name, or empty. */
@@ -117,11 +134,15 @@ public final class PodViewReader {
 
     @SuppressWarnings("unchecked") // equal values are of one type
     private <T> T share(T value) {
-        if (shared.size() >= SHARED_MAX) {
+        Object known = shared.putIfAbsent(value, value);
+        if (known != null) {
+            return (T) known;
+        }
+        if (sharedBytes.addAndGet(value.toString().length()) > SHARED_BYTES_MAX) {
+            sharedBytes.set(0);
             shared.clear();
         }
-        Object known = shared.putIfAbsent(value, value);
-        return known == null ? value : (T) known;
+        return value;
     }
 
     private static String gateProblem(ObjectView gates, Map<String, String> conditions) {

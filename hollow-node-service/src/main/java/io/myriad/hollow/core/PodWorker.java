@@ -2,9 +2,12 @@ package io.myriad.hollow.core;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,6 +26,8 @@ import io.myriad.api.value.Timestamps;
  * lost, the status is written again.
  */
 final class PodWorker {
+    private static final Logger log = LoggerFactory.getLogger(PodWorker.class);
+
     /** Where the pod is in its life. */
     private enum State {
         NEW, ACTIVE, STOPPING, REMOVING
@@ -32,6 +37,10 @@ final class PodWorker {
     private final PodAddresses addresses;
     private final PodContainers containers = new PodContainers(this);
     private final PodWrites writes = new PodWrites(this);
+    private final PodCommandState commands = new PodCommandState(this);
+    /** The pod as the API has it. */
+    private PodView original;
+    /** The same with what its commands do. */
     private PodView pod;
     private State state = State.NEW;
     private String address = "";
@@ -42,6 +51,8 @@ final class PodWorker {
     /** A resize has waited, and the API may still say so. */
     private boolean resizeDeferred;
     private @Nullable PodFailure failure;
+    /** It has failed by an unexpected error, and nothing is known of its containers. */
+    private boolean abandoned;
     /** The exit code of containers that the kubelet has stopped or killed; 0 if it has not. */
     private int signalExitCode;
     /** Set for the end of the time that the pod may be active, then for that of its termination. */
@@ -54,6 +65,7 @@ final class PodWorker {
     private boolean doubted;
 
     PodWorker(PodView pod, Kubelet kubelet, PodAddresses addresses) {
+        this.original = pod;
         this.pod = pod;
         this.allocated = pod.spec();
         this.kubelet = kubelet;
@@ -80,15 +92,24 @@ final class PodWorker {
     }
 
     /** The pod is seen as given. */
-    void seen(PodView now) {
+    void seen(PodView seen) {
         PodView before = pod;
+        original = seen;
+        pod = seen; // needed if the next line fails
+        PodView now = abandoned ? seen : commands.complete(seen);
         pod = now;
+        if (!now.problem().isEmpty()) {
+            abandon(now.problem());
+        }
         if (now.terminating() && (state == State.NEW || state == State.ACTIVE)) {
             stop();
             return;
         }
         if (state == State.NEW) {
-            begin();
+            // A pod found between two runs is restarted at once, and its commands say which container that concerns.
+            if (!commands.isPending() || !now.phase().equals("Running") || now.runs()) {
+                begin();
+            }
         } else if (state == State.ACTIVE) {
             switch (containers.state()) {
                 case RUNNING -> follow(before, now);
@@ -98,6 +119,71 @@ final class PodWorker {
             }
         }
         compare();
+    }
+
+    /** The pod's commands have been run. */
+    void commandsRun(NodeInput.CommandsRun result) {
+        CommandEnds ends = result.ends();
+        guard(worker -> {
+            if (ends == null) {
+                abandon(result.problem());
+                return;
+            }
+            commands.learn(ends);
+            if (state == State.NEW) {
+                seen(original);
+                return;
+            }
+            pod = commands.complete(original);
+            if (isRunning()) {
+                containers.behave();
+            }
+        });
+    }
+
+    // ---- unexpected errors
+
+    /** Does something for this pod. An error fails the pod, and no other. */
+    void guard(Consumer<PodWorker> action) {
+        try {
+            action.accept(this);
+        } catch (RuntimeException | Error e) {
+            abandon(e);
+        }
+    }
+
+    /** Sets a timer whose task is {@linkplain #guard guarded}. */
+    TimingWheel.Timer after(long delayMillis, Runnable task) {
+        return kubelet.context.wheel().after(delayMillis, () -> guard(worker -> task.run()));
+    }
+
+    void abandon(Throwable error) {
+        log.error("Unexpected error for pod {}/{}", pod.namespace(), pod.name(), error);
+        abandon(error.toString());
+    }
+
+    private void abandon(String error) {
+        if (abandoned) {
+            return;
+        }
+        abandoned = true;
+        PodFailure why = PodFailure.unexpected(error);
+        failure = why;
+        commands.cancel();
+        state = State.ACTIVE;
+        setTimer(0, null);
+        containers.close();
+        if (!pod.hasEnded()) {
+            report();
+        }
+        if (pod.terminating()) {
+            remove(false);
+        }
+        try {
+            kubelet.events.warning(pod, why.reason(), why.message());
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to record an event for pod {}/{}", pod.namespace(), pod.name(), e);
+        }
     }
 
     // ---- what the API says and what is so
@@ -385,6 +471,7 @@ final class PodWorker {
     /** The pod does not exist any more. */
     void gone() {
         setTimer(0, null);
+        commands.cancel();
         writes.close();
         containers.close();
         addresses.release(address);
@@ -394,6 +481,9 @@ final class PodWorker {
 
     /** A patch of the whole status. */
     ObjectNode status() {
+        if (abandoned && failure != null) {
+            return PodStatuses.abandoned(pod, failure, clock());
+        }
         ObjectNode patch = PodStatuses.of(pod, now());
         if (resizeDeferred && resizeProblem.isEmpty()) {
             PodStatuses.resized(patch);
@@ -431,6 +521,6 @@ final class PodWorker {
         if (timer != null) {
             timer.cancel();
         }
-        timer = task == null ? null : kubelet.context.wheel().after(delayMillis, task);
+        timer = task == null ? null : after(delayMillis, task);
     }
 }

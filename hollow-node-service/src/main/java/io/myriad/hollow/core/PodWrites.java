@@ -65,12 +65,22 @@ final class PodWrites {
         }
         current = next;
         next = null;
-        if (current != null) {
-            api().patchPod(pod.kubelet().index, pod.pod(), current.get());
-        } else {
-            api().deletePod(pod.kubelet().index, pod.pod());
+        try {
+            if (current != null) {
+                api().patchPod(pod.kubelet().index, pod.pod(), current.get());
+            } else {
+                api().deletePod(pod.kubelet().index, pod.pod());
+            }
+            return true;
+        } catch (RuntimeException | Error e) {
+            current = null;
+            // Later, because the caller may be in the middle of changing the pod.
+            pod.after(0, () -> {
+                busy = false;
+                pod.abandon(e);
+            });
+            return false;
         }
-        return true;
     }
 
     private NodeApi api() {

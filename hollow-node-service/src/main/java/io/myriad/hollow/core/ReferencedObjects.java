@@ -47,10 +47,20 @@ final class ReferencedObjects {
 
     /** Tells, now or later, the first reference that leads nowhere, or null. */
     void check(int node, List<Reference> references, Consumer<@Nullable Missing> then) {
-        for (Reference reference : references) {
+        check(node, references, 0, then);
+    }
+
+    private void check(int node, List<Reference> references, int first, Consumer<@Nullable Missing> then) {
+        for (int i = first; i < references.size(); i++) {
+            int index = i;
+            Reference reference = references.get(index);
+            if (!ObjectName.isPossible(reference.object().name())) {
+                then.accept(new Missing(reference, reference.missingObject()));
+                return;
+            }
             Entry entry = known.computeIfAbsent(reference.object(), added -> new Entry());
             if (entry.reading || entry.freshUntil <= wheel.millis()) {
-                entry.waiting.add(() -> check(node, references, then));
+                entry.waiting.add(() -> check(node, references, index, then));
                 read(node, reference.object(), entry);
                 return;
             }
@@ -70,7 +80,13 @@ final class ReferencedObjects {
         if (!entry.reading) {
             entry.reading = true;
             forget();
-            api.readObject(node, object);
+            try {
+                api.readObject(node, object);
+            } catch (RuntimeException | Error e) {
+                log.error("Failed to request {} {}/{}, retrying", object.kind().text, object.namespace(), object.name(),
+                        e);
+                wheel.after(MISSING_MILLIS, () -> api.readObject(node, object));
+            }
         }
     }
 

@@ -3,6 +3,9 @@ package io.myriad.hollow.core;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Many timers at the cost of one: a ring of slots, one per tick; a timer lies in the slot of its tick and counts the
  * turns of the ring until it is due. Setting and cancelling take constant time, a tick looks at its slot alone.
@@ -12,6 +15,10 @@ import java.util.List;
  * 2 slots ahead with 1 turn. A timer never fires early and at most one tick late.
  */
 final class TimingWheel {
+    private static final Logger log = LoggerFactory.getLogger(TimingWheel.class);
+
+    /** After how long a task that has thrown is run again. */
+    private static final long RETRY_MILLIS = 1_000;
     static final int SLOTS = 4096;
     static final long TICK_MILLIS = 10;
 
@@ -45,11 +52,15 @@ final class TimingWheel {
     /** Runs the task after a delay, counted from the last {@link #advance}. */
     Timer after(long delayMillis, Runnable task) {
         Timer timer = new Timer(task);
-        long ticks = Math.max(1, (delayMillis + TICK_MILLIS - 1) / TICK_MILLIS + 1);
-        timer.turns = (int) ((ticks - 1) / SLOTS);
+        schedule(timer, delayMillis);
+        return timer;
+    }
+
+    private void schedule(Timer timer, long delayMillis) {
+        long ticks = Math.max(1, Math.ceilDiv(delayMillis, TICK_MILLIS) + 1);
+        timer.turns = (int) Math.min(Integer.MAX_VALUE, (ticks - 1) / SLOTS);
         slots.get((int) ((tick + ticks) % SLOTS)).add(timer);
         size++;
-        return timer;
     }
 
     /** As {@link #after}, but late by up to {@code stepMillis}, so that timers due within a step run together. */
@@ -87,7 +98,12 @@ final class TimingWheel {
             slots.get(slot).add(timer);
             size++;
         } else {
-            timer.task.run();
+            try {
+                timer.task.run();
+            } catch (RuntimeException | Error e) {
+                log.error("Unexpected error in a timer, retrying", e);
+                schedule(timer, RETRY_MILLIS);
+            }
         }
     }
 

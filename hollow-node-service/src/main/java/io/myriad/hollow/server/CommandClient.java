@@ -11,6 +11,9 @@ interface CommandClient {
     /** Sends a piece of an output. */
     ChannelFuture send(CommandStream stream, byte[] bytes);
 
+    /** Sends something that the client ignores. This fails, and closes the connection, if the client has gone. */
+    void probe();
+
     /** Ends the connection when all has been sent. */
     void end();
 }

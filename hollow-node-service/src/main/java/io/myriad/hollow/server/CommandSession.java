@@ -5,14 +5,24 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.channel.ChannelFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs a program for a client. Output waits until the client has taken it; a client that takes none is disconnected. */
+import io.myriad.api.StatusException;
+import io.myriad.control.client.TransportException;
+import io.myriad.hollow.program.LimitException;
+import io.myriad.hollow.program.Slot;
+
+/** Runs a program for a client. Output waits while the client is behind; a client that takes none is disconnected. */
 final class CommandSession {
+    private static final Logger log = LoggerFactory.getLogger(CommandSession.class);
+
     /** How long a client may take none of the output. */
     private static final int WRITE_SECONDS_MAX = 60;
     private static final int PIECE_BYTES = 32 << 10;
@@ -26,27 +36,43 @@ final class CommandSession {
     private CommandSession() {}
 
     /** Runs the program to its end on this thread, which is interrupted when the client goes. */
-    static void run(Program program, boolean terminal, InputStream in, CommandClient client) {
-        Thread thread = Thread.currentThread();
-        client.channel().closeFuture().addListener(closed -> thread.interrupt());
-        OutputStream out = output(client, CommandStream.STDOUT);
+    static void run(Program program, boolean terminal, InputStream in, CommandClient client, Slot slot) {
+        OutputStream out = output(client, CommandStream.STDOUT, slot);
         try {
             int code;
             if (terminal) {
                 Terminal screen = new Terminal(in, out);
                 code = program.run(screen, screen.output(), screen.output());
             } else {
-                code = program.run(in, out, output(client, CommandStream.STDERR));
+                code = program.run(in, out, output(client, CommandStream.STDERR, slot));
             }
             end(client, code);
-        } catch (IOException | InterruptedException gone) {
+        } catch (IOException | InterruptedException | CancellationException gone) {
             client.channel().close();
+        } catch (LimitException e) {
+            fail(client, "the simulated container stopped the command: " + e.getMessage());
+        } catch (StatusException | TransportException e) {
+            fail(client, "cannot read the container's ConfigMaps and Secrets: " + e.getMessage());
+        } catch (RuntimeException | Error e) {
+            log.error("Unexpected error in a command", e);
+            fail(client, "Internal error occurred: " + e);
         }
+    }
+
+    private static void fail(CommandClient client, String message) {
+        ObjectNode status = JsonNodeFactory.instance.objectNode();
+        status.putObject("metadata");
+        end(client, status.put("status", "Failure").put("message", message).put("reason", "InternalError")
+                .put("code", 500));
     }
 
     /** Tells the client how the command ended, and ends the connection. */
     static void end(CommandClient client, int exitCode) {
-        client.send(CommandStream.ERROR, status(exitCode).toString().getBytes(StandardCharsets.UTF_8));
+        end(client, status(exitCode));
+    }
+
+    private static void end(CommandClient client, ObjectNode status) {
+        client.send(CommandStream.ERROR, status.toString().getBytes(StandardCharsets.UTF_8));
         client.end();
     }
 
@@ -63,7 +89,7 @@ final class CommandSession {
         return status;
     }
 
-    private static OutputStream output(CommandClient client, CommandStream stream) {
+    private static OutputStream output(CommandClient client, CommandStream stream, Slot slot) {
         return new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -73,10 +99,13 @@ final class CommandSession {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 for (int from = offset; from < offset + length; from += PIECE_BYTES) {
+                    slot.checkpoint();
                     ChannelFuture sent = client.send(stream,
                             Arrays.copyOfRange(bytes, from, Math.min(offset + length, from + PIECE_BYTES)));
                     try {
-                        if (!sent.await(WRITE_SECONDS_MAX, TimeUnit.SECONDS) || !sent.isSuccess()) {
+                        if (!client.channel().isWritable()
+                                && !slot.await(
+                                        () -> sent.await(WRITE_SECONDS_MAX, TimeUnit.SECONDS) && sent.isSuccess())) {
                             throw new IOException("the client takes no output");
                         }
                     } catch (InterruptedException gone) {

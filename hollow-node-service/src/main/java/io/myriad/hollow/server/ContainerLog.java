@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import tools.jackson.databind.JsonNode;
-
 import io.myriad.api.value.GoDuration;
 import io.myriad.hollow.shell.CommandRun;
 
@@ -20,10 +18,8 @@ final class ContainerLog {
     /** Older lines are gone, as where a kubelet rotates the files. */
     static final int LINES_MAX = 10_000;
 
-    /** What the containers of a pod write when they start. */
-    private static final String ANNOTATION = "myriad.io/log";
-    /** Names the container that a pod's other annotations are about. */
-    private static final String CONTAINER_ANNOTATION = "myriad.io/container";
+    /** The memory of a written line besides its characters. */
+    private static final int LINE_BYTES = 96;
 
     private final String container;
     private final List<CommandRun.Line> written;
@@ -36,19 +32,24 @@ final class ContainerLog {
         this.run = run;
     }
 
-    /** The log of a pod's container. */
-    static ContainerLog of(PodReader objects, JsonNode pod, String container, ContainerRun run) {
-        JsonNode annotations = pod.path("metadata").path("annotations");
-        String single = annotations.path(CONTAINER_ANNOTATION).asString(container);
-        String annotated = single.equals(container) ? annotations.path(ANNOTATION).asString("") : "";
-        JsonNode spec = ContainerRun.spec(pod, container);
-        CommandRun command = annotated.isEmpty() && spec != null
-                ? CommandRun.of(CommandRun.words(spec), new ContainerView(objects, pod, spec), run.started())
-                : null;
-        List<CommandRun.Line> written = command != null
-                ? command.lines()
-                : annotated.stripTrailing().lines().map(line -> new CommandRun.Line(run.started(), line)).toList();
-        return new ContainerLog(container, written, run);
+    /** The memory that it retains. */
+    long bytes() {
+        return written.stream().mapToLong(line -> LINE_BYTES + line.text().length()).sum();
+    }
+
+    /** How many of the written lines are older than a time. */
+    private int writtenBefore(Instant time) {
+        int low = 0;
+        int high = written.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (written.get(middle).time().isBefore(time)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** The log of the same container when more is known of its run. */
@@ -65,7 +66,7 @@ final class ContainerLog {
         Instant finished = run.finished();
         if (!written.isEmpty()) {
             Instant end = finished == null ? now : finished;
-            return written.stream().takeWhile(line -> !line.time().isAfter(end)).count();
+            return writtenBefore(end.plusNanos(1));
         }
         return 1 + ticks(finished == null ? now : finished) + (finished == null ? 0 : 1);
     }
@@ -81,7 +82,7 @@ final class ContainerLog {
             return 0;
         }
         if (!written.isEmpty()) {
-            return written.stream().takeWhile(line -> line.time().isBefore(time)).count();
+            return writtenBefore(time);
         }
         Instant finished = run.finished();
         if (finished != null && time.isAfter(finished)) {

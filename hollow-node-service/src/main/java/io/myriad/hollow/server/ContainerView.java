@@ -2,7 +2,9 @@ package io.myriad.hollow.server;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,23 +13,37 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.ContainerContent;
 import io.myriad.hollow.shell.PodFields;
+import io.myriad.hollow.shell.VariableReferences;
 
 /**
  * A container as a program in it sees it: its environment, and the files of its ConfigMaps, Secrets and downward API.
- * Everything is read from the API when it is first asked for. For one thread.
+ * Everything is read from the API when it is first asked for, and charged to the program's budget. For one thread.
  */
 final class ContainerView implements ContainerContent {
+    /** What reading an object from the API costs, besides its size. */
+    private static final int READ_WORK = 20_000;
+
+    private record Source(boolean configMap, String name) {}
+
     private final PodReader objects;
+    private final Budget budget;
+    private final Budget.Holding memory;
+    private final List<String> mounts;
+    private final Map<Source, Map<String, byte[]>> sources = new HashMap<>();
     private final JsonNode pod;
     private final JsonNode container;
     private final String namespace;
     private @Nullable Map<String, String> environment;
     private @Nullable SortedMap<String, byte[]> files;
 
-    ContainerView(PodReader objects, JsonNode pod, JsonNode container) {
+    ContainerView(PodReader objects, JsonNode pod, JsonNode container, Budget budget) {
         this.objects = objects;
+        this.budget = budget;
+        this.memory = budget.hold();
+        this.mounts = ContainerContent.mounts(container);
         this.pod = pod;
         this.container = container;
         this.namespace = pod.path("metadata").path("namespace").asString("");
@@ -58,17 +74,24 @@ final class ContainerView implements ContainerContent {
             String prefix = from.path("prefix").asString("");
             data(from.has("configMapRef"), from.path(from.has("configMapRef") ? "configMapRef" : "secretRef")
                     .path("name").asString(""))
-                    .forEach((name, value) -> variables.put(prefix + name, text(value)));
+                    .forEach((name, value) -> variables.put(keep(prefix + name), keep(text(value))));
         }
+        VariableReferences references = new VariableReferences(budget);
         for (JsonNode variable : container.path("env")) {
             String value = variable.has("valueFrom")
                     ? value(variable.path("valueFrom"))
-                    : ContainerContent.expand(variable.path("value").asString(""), variables);
+                    : references.expand(variable.path("value").asString(""), variables);
             if (value != null) {
-                variables.put(variable.path("name").asString(""), value);
+                variables.put(variable.path("name").asString(""), keep(value));
             }
         }
         return variables;
+    }
+
+    private String keep(String text) {
+        budget.spend(1 + text.length() / 16L);
+        memory.add(Budget.bytes(text.length()));
+        return text;
     }
 
     /** The value from elsewhere, or null if it is optional and not there. */
@@ -96,8 +119,8 @@ final class ContainerView implements ContainerContent {
     // ---- files
 
     @Override
-    public boolean isMounted(String path) {
-        return ContainerContent.isMounted(container, path);
+    public List<String> mounts() {
+        return mounts;
     }
 
     @Override
@@ -115,10 +138,11 @@ final class ContainerView implements ContainerContent {
     }
 
     private void mount(JsonNode mount, SortedMap<String, byte[]> into) {
-        String path = mount.path("mountPath").asString("").replaceAll("/+$", "");
+        String path = ContainerContent.withoutTrailingSlashes(mount.path("mountPath").asString(""));
         String part = mount.path("subPath").asString("");
         Map<String, byte[]> content = new TreeMap<>();
         for (JsonNode volume : pod.path("spec").path("volumes")) {
+            budget.spend(1);
             if (volume.path("name").asString("").equals(mount.path("name").asString(""))) {
                 fill(volume, content);
                 volume.path("projected").path("sources").forEach(source -> fill(source, content));
@@ -131,12 +155,13 @@ final class ContainerView implements ContainerContent {
         into.put(path + "/", new byte[0]);
         content.forEach((name, bytes) -> {
             if (part.isEmpty() || name.startsWith(part + "/")) {
-                into.put(path + "/" + (part.isEmpty() ? name : name.substring(part.length() + 1)), bytes);
+                into.put(keep(path + "/" + (part.isEmpty() ? name : name.substring(part.length() + 1))), bytes);
             }
         });
     }
 
     private void fill(JsonNode source, Map<String, byte[]> content) {
+        budget.spend(1);
         for (String kind : new String[]{"configMap", "secret"}) {
             JsonNode from = source.path(kind);
             if (!from.isObject()) {
@@ -144,6 +169,7 @@ final class ContainerView implements ContainerContent {
             }
             String name = from.path("secretName").asString(from.path("name").asString(""));
             Map<String, byte[]> data = data(kind.equals("configMap"), name);
+            budget.spend(1L + data.size() + from.path("items").size());
             if (from.path("items").isEmpty()) {
                 content.putAll(data);
             }
@@ -156,12 +182,17 @@ final class ContainerView implements ContainerContent {
         }
         for (JsonNode item : source.path("downwardAPI").path("items")) {
             content.put(item.path("path").asString(""),
-                    PodFields.value(pod, container, item).getBytes(StandardCharsets.UTF_8));
+                    keep(PodFields.value(pod, container, item)).getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** The data of a ConfigMap or Secret; none if it is not there. */
     private Map<String, byte[]> data(boolean configMap, String name) {
+        return sources.computeIfAbsent(new Source(configMap, name), source -> read(configMap, name));
+    }
+
+    private Map<String, byte[]> read(boolean configMap, String name) {
+        budget.spend(READ_WORK);
         ObjectNode object = configMap ? objects.configMap(namespace, name) : objects.secret(namespace, name);
         Map<String, byte[]> data = new TreeMap<>();
         if (object != null) {
@@ -173,6 +204,10 @@ final class ContainerView implements ContainerContent {
                                 (key, value) -> data.put(key, value.asString("").getBytes(StandardCharsets.UTF_8)));
             }
         }
+        data.forEach((key, value) -> {
+            budget.spend(value.length / 4);
+            memory.add(Budget.bytes(key.length()) + value.length);
+        });
         return data;
     }
 }

@@ -4,10 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -66,11 +69,43 @@ final class Exchange {
 
     /** Without the query, decoded. */
     String path() {
-        return query.path();
+        String path = decoded(query::path);
+        if (!path.startsWith("/")) {
+            throw new Refusal(400, "400 Bad Request");
+        }
+        return path;
     }
 
     Map<String, List<String>> query() {
-        return query.parameters();
+        return decoded(query::parameters);
+    }
+
+    private static <T> T decoded(Supplier<T> part) {
+        try {
+            return part.get();
+        } catch (IllegalArgumentException invalidEscape) {
+            throw new Refusal(400, "400 Bad Request");
+        }
+    }
+
+    /** Runs a task when the connection is closed. */
+    void onClose(Runnable task) {
+        channel.closeFuture().addListener(closed -> task.run());
+    }
+
+    /**
+     * Waits for a result.
+     *
+     * @throws CancellationException if the client leaves first, which cancels the work
+     */
+    <T> T await(CompletableFuture<T> result) {
+        ChannelFutureListener cancel = closed -> result.cancel(false);
+        channel.closeFuture().addListener(cancel);
+        try {
+            return result.join();
+        } finally {
+            channel.closeFuture().removeListener(cancel);
+        }
     }
 
     /** A header's value, or empty. */
@@ -98,6 +133,11 @@ final class Exchange {
                 HttpResponseStatus.valueOf(code), Unpooled.wrappedBuffer(body));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, type)
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length).set("X-Content-Type-Options", "nosniff");
+        if (headers.contains(HttpHeaderNames.UPGRADE)) { // what was reserved for a session is freed with the connection
+            response.headers().set(HttpHeaderNames.CONNECTION, "close");
+            channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+            return;
+        }
         done.run();
         channel.writeAndFlush(response);
     }

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -12,28 +12,37 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
+import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 
 /** Answers a kubelet's paths, for all nodes of the process. Thread-safe. */
 final class KubeletApi {
     private static final String TEXT = "text/plain";
-    /** Which node a request is for, if its path does not say so. */
+    /** The node that a request is for. The API server sets it to the node that it has authorized. */
     private static final String NODE_HEADER = "Myriad-Node";
+    /** Paths that begin so go on with the namespace and the name of a pod. */
+    private static final Set<String> POD_PATHS = Set.of("containerLogs", "exec", "attach", "portForward", "podProxy");
+    /** Clients without access to nodes may read these with the same permission as at the other components. */
+    private static final Set<String> PROCESS_METRICS = Set.of("/metrics", HealthMetrics.PATH);
+    /** The probes of the process itself, which kubelets do not have. */
+    private static final Set<String> OPEN_PATHS = Set.of("livez", "readyz");
 
     private final ComponentPages pages;
-    private final ClientAuthorizer authorizer;
+    private final KubeletAuthorizer authorizer;
     private final PodReader pods;
     private final Predicate<String> nodes;
+    private final ContainerLogs logs;
     private final LogFollowers followers;
     private final Sessions sessions;
     private final InstantSource clock;
 
-    KubeletApi(ComponentPages pages, ClientAuthorizer authorizer, PodReader pods, Predicate<String> nodes,
-            LogFollowers followers, Sessions sessions, InstantSource clock) {
+    KubeletApi(ComponentPages pages, KubeletAuthorizer authorizer, PodReader pods, Predicate<String> nodes,
+            ContainerLogs logs, LogFollowers followers, Sessions sessions, InstantSource clock) {
         this.pages = pages;
         this.authorizer = authorizer;
         this.pods = pods;
         this.nodes = nodes;
+        this.logs = logs;
         this.followers = followers;
         this.sessions = sessions;
         this.clock = clock;
@@ -42,20 +51,35 @@ final class KubeletApi {
     /** @throws Refusal when the request is not served */
     void serve(Exchange exchange) {
         ComponentPages.Request request = exchange.asked();
+        String[] path = exchange.path().substring(1).split("/", -1);
+        if (!OPEN_PATHS.contains(path[0])) {
+            ClientAuthorizer.Decision decision = authorize(exchange, request, path);
+            boolean isMetrics = path[0].equals("metrics") && request.method().equals("GET");
+            if (isMetrics && decision == ClientAuthorizer.Decision.YES) {
+                ComponentPages.Page ofProcess = pages.metrics(request.path());
+                if (ofProcess == null) {
+                    node(exchange, String.join("/", path));
+                } else {
+                    exchange.answer(ofProcess);
+                }
+                return;
+            }
+            if (!isMetrics || !PROCESS_METRICS.contains(request.path())) {
+                KubeletAuthorizer.require(decision, request);
+            }
+        }
         ComponentPages.Page page = pages.find(request);
         if (page != null) {
             exchange.answer(page);
             return;
         }
-        String[] path = exchange.path().substring(1).split("/", -1);
-        authorize(request, path[0]);
         switch (path[0]) {
             case "containerLogs" -> logs(exchange, path);
-            case "exec" -> sessions.exec(exchange, pod(path, 4), path[3]);
-            case "attach" -> sessions.attach(exchange, pod(path, 4), path[3]);
+            case "exec" -> sessions.exec(exchange, pod(exchange, path, 4), path[3]);
+            case "attach" -> sessions.attach(exchange, pod(exchange, path, 4), path[3]);
             case "portForward" -> {
-                ObjectNode pod = pod(path, 3);
-                sessions.forward(exchange, port -> page(pod, port));
+                ObjectNode pod = pod(exchange, path, 3);
+                sessions.forward(exchange, pod, port -> page(pod, port));
             }
             case "podProxy" -> podProxy(exchange, path);
             case "pods", "runningpods", "stats", "metrics" -> node(exchange, String.join("/", path));
@@ -67,32 +91,35 @@ final class KubeletApi {
         return new Refusal(404, "404 page not found\n");
     }
 
-    /** As upstream's kubelets do: users with access to the node's proxy may do everything, others what their own rights allow. */
-    private void authorize(ComponentPages.Request request, String first) {
-        String verb = request.method().equals("GET") ? "get" : "create";
-        String subresource = List.of("stats", "metrics").contains(first) ? first : "proxy";
-        switch (authorizer.authorize(request.certificate(), request.token(),
-                ClientAuthorizer.Access.ofNodes(verb, subresource))) {
-            case YES -> {
-            }
-            case UNKNOWN_CLIENT -> throw new Refusal(401, "Unauthorized");
-            case NO -> throw new Refusal(403, "Forbidden (verb=" + verb + ", resource=nodes, subresource=" + subresource
-                    + ")\n");
-            case NOT_ANSWERED -> throw new Refusal(503, "Service Unavailable");
+    /** A request without the header needs access to all nodes, or to the node of the pod that it names. */
+    private ClientAuthorizer.Decision authorize(Exchange exchange, ComponentPages.Request request, String... path) {
+        String node = exchange.header(NODE_HEADER);
+        ClientAuthorizer.Decision decision = authorizer.decide(request, node);
+        if (decision != ClientAuthorizer.Decision.NO || !node.isEmpty() || !POD_PATHS.contains(path[0])
+                || path.length < 3) {
+            return decision;
         }
+        ObjectNode pod = pods.pod(path[1], path[2]);
+        return pod == null ? decision : authorizer.decide(request, nodeOf(pod));
+    }
+
+    private static String nodeOf(ObjectNode pod) {
+        return pod.path("spec").path("nodeName").asString("");
     }
 
     /** The pod that a path names; it has to have so many parts. */
-    private ObjectNode pod(String[] path, int parts) {
+    private ObjectNode pod(Exchange exchange, String[] path, int parts) {
         if (path.length != parts) {
             throw notFound();
         }
-        return pod(path[1], path[2]);
+        return pod(exchange, path[1], path[2]);
     }
 
-    private ObjectNode pod(String namespace, String name) {
+    /** A kubelet knows only the pods of its own node. */
+    private ObjectNode pod(Exchange exchange, String namespace, String name) {
         ObjectNode pod = pods.pod(namespace, name);
-        if (pod == null || !nodes.test(pod.path("spec").path("nodeName").asString(""))) {
+        String node = exchange.header(NODE_HEADER);
+        if (pod == null || !nodes.test(nodeOf(pod)) || !node.isEmpty() && !node.equals(nodeOf(pod))) {
             throw new Refusal(404, "pod \"" + name + "\" does not exist");
         }
         return pod;
@@ -103,11 +130,11 @@ final class KubeletApi {
     private void logs(Exchange exchange, String... path) {
         Instant now = clock.instant();
         LogOptions options = LogOptions.parse(exchange.query(), now);
-        ObjectNode pod = pod(path, 4);
+        ObjectNode pod = pod(exchange, path, 4);
         ContainerRun run = ContainerRun.find(pod, path[3], options.previous());
-        LogCursor cursor = new LogCursor(ContainerLog.of(pods, pod, path[3], run), options, now);
+        LogCursor cursor = new LogCursor(logs.of(exchange::await, pod, path[3], run), options, now);
         if (options.follow() && run.finished() == null) {
-            followers.admit();
+            followers.admit(exchange, path[1], cursor.log());
             followers.add(path[1], path[2], path[3], new HttpLogReader(exchange.stream(TEXT)), cursor);
             return;
         }
@@ -150,15 +177,16 @@ final class KubeletApi {
 
     private static PodPage page(ObjectNode pod, String port) {
         return new PodPage(pod.path("metadata").path("namespace").asString(""),
-                pod.path("metadata").path("name").asString(""), pod.path("spec").path("nodeName").asString(""), port);
+                pod.path("metadata").path("name").asString(""), nodeOf(pod), port);
     }
 
     /** {@code /podProxy/NAMESPACE/POD/PORT/...}: the API server passes on requests for {@code pods/proxy} and {@code services/proxy}. */
     private void podProxy(Exchange exchange, String... path) {
-        if (path.length < 5) {
+        String[] encoded = exchange.target().split("/", 6);
+        if (path.length < 5 || encoded.length < 6) {
             throw notFound();
         }
-        String target = "/" + exchange.target().split("/", 6)[5];
-        exchange.answer(200, page(pod(path[1], path[2]), path[3]).text(exchange.method(), target));
+        String target = "/" + encoded[5];
+        exchange.answer(200, page(pod(exchange, path[1], path[2]), path[3]).text(exchange.method(), target));
     }
 }

@@ -37,11 +37,16 @@ import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.Serving;
 import io.myriad.control.serving.ServingTls;
+import io.myriad.hollow.program.MemoryPool;
+import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.metrics.HeapShare;
 
 /** The HTTPS server of all kubelets of the process. Each request is handled on a virtual thread of its own. */
 public final class KubeletServer implements AutoCloseable {
     /** Open connections; one more is closed at once. */
     static final int CONNECTIONS_MAX = 4_096;
+    /** Sessions and followed logs may use a quarter of the heap share of the nodes. */
+    private static final int HEAP_SHARE_DIVISOR = 4;
     /** A request's body; nothing that is served here needs one. */
     private static final int BODY_BYTES_MAX = 64 << 10;
     /** How long a connection without a request is kept. */
@@ -61,11 +66,14 @@ public final class KubeletServer implements AutoCloseable {
     private @Nullable Channel listening;
 
     private KubeletServer(Serving serving, ComponentPages pages, ClientAuthorizer authorizer, PodReader pods,
-            Predicate<String> nodes, InstantSource clock, MeterRegistry registry) {
+            Predicate<String> nodes, ProgramExecutor programs, InstantSource clock, MeterRegistry registry) {
         this.wantsCertificates = serving.clientAuthorities() != null;
-        this.followers = new LogFollowers(pods, clock, loops.next(), threads);
-        this.sessions = new Sessions(pods, followers, clock, threads);
-        this.api = new KubeletApi(pages, authorizer, pods, nodes, followers, sessions, clock);
+        MemoryPool memory = new MemoryPool(HeapShare.INFORMERS.bytes() / HEAP_SHARE_DIVISOR);
+        ContainerLogs logs = new ContainerLogs(pods, programs);
+        this.followers = new LogFollowers(pods, clock, loops.next(), threads, memory);
+        this.sessions = new Sessions(pods, logs, followers, clock, programs, memory);
+        this.api = new KubeletApi(pages, new KubeletAuthorizer(authorizer), pods, nodes, logs, followers, sessions,
+                clock);
         registry.gauge("hollow_kubelet_connections", connections, ChannelGroup::size);
         registry.gauge("hollow_kubelet_log_followers", followers, LogFollowers::size);
         registry.gauge("hollow_kubelet_sessions", sessions, Sessions::size);
@@ -77,11 +85,13 @@ public final class KubeletServer implements AutoCloseable {
      * @param pages what every component serves
      * @param authorizer who may use the kubelets' API
      * @param nodes whether a name is that of a node of this process
-     * @throws IOException when the port cannot be had or the files cannot be read; the message says which
+     * @param programs runs the commands of containers
+    * @throws IOException when the port cannot be had or the files cannot be read; the message says which
      */
     public static KubeletServer start(Serving serving, ComponentPages pages, ClientAuthorizer authorizer,
-            PodReader pods, Predicate<String> nodes, InstantSource clock, MeterRegistry registry) throws IOException {
-        KubeletServer server = new KubeletServer(serving, pages, authorizer, pods, nodes, clock, registry);
+            PodReader pods, Predicate<String> nodes, ProgramExecutor programs, InstantSource clock,
+            MeterRegistry registry) throws IOException {
+        KubeletServer server = new KubeletServer(serving, pages, authorizer, pods, nodes, programs, clock, registry);
         try {
             server.files = ServingTls.open(serving, current -> server.tls = current);
             server.bind(serving);

@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
+import io.myriad.hollow.program.MemoryPool;
 
 /**
  * Sends new lines to all who follow a log, with a single timer. Who does not read gets nothing until it does: what it has
@@ -61,14 +62,17 @@ final class LogFollowers {
     private final InstantSource clock;
     private final ScheduledExecutorService timer;
     private final Executor threads;
+    private final MemoryPool memory;
     private final ConcurrentHashMap<PodName, List<Follower>> followers = new ConcurrentHashMap<>();
     private final AtomicInteger size = new AtomicInteger();
 
-    LogFollowers(PodReader pods, InstantSource clock, ScheduledExecutorService timer, Executor threads) {
+    LogFollowers(PodReader pods, InstantSource clock, ScheduledExecutorService timer, Executor threads,
+            MemoryPool memory) {
         this.pods = pods;
         this.clock = clock;
         this.timer = timer;
         this.threads = threads;
+        this.memory = memory;
         timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -76,12 +80,21 @@ final class LogFollowers {
         return size.get();
     }
 
-    /** Makes room for one more, or refuses it. */
-    void admit() {
+    /** Makes room for one more until its connection is closed, or refuses it. */
+    void admit(Exchange exchange, String namespace, ContainerLog followed) {
         if (size.incrementAndGet() > FOLLOWERS_MAX) {
             size.decrementAndGet();
             throw new Refusal(429, "too many clients follow logs: " + FOLLOWERS_MAX);
         }
+        MemoryPool.Account account = memory.open(namespace);
+        if (!account.reserve(followed.bytes())) {
+            size.decrementAndGet();
+            throw new Refusal(429, "too many clients follow long logs in namespace " + namespace);
+        }
+        exchange.onClose(() -> {
+            size.decrementAndGet();
+            account.close();
+        });
     }
 
     /** Sends a client the log from where the cursor is until the container ends. After {@link #admit}. */
@@ -94,7 +107,6 @@ final class LogFollowers {
             return now;
         });
         client.channel().closeFuture().addListener(closed -> {
-            size.decrementAndGet();
             followers.computeIfPresent(name, (key, all) -> {
                 all.remove(follower);
                 return all.isEmpty() ? null : all;
@@ -113,6 +125,9 @@ final class LogFollowers {
                 } catch (StatusException | TransportException e) {
                     // Nobody would say again that the container has ended.
                     timer.schedule(() -> podChanged(namespace, name), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (RuntimeException | Error e) {
+                    log.warn("Failed to update the logs of pod {}/{}", namespace, name, e);
+                    concerned.forEach(follower -> follower.client.channel().close());
                 }
             });
         }
@@ -128,13 +143,12 @@ final class LogFollowers {
     }
 
     private void tick() {
-        Instant now = clock.instant();
         for (List<Follower> ofPod : followers.values()) {
             for (Follower follower : ofPod) {
                 if (follower.client.channel().isWritable()) {
                     try {
-                        send(follower, now);
-                    } catch (RuntimeException e) { // else the others would get nothing more either
+                        send(follower, clock.instant());
+                    } catch (RuntimeException | Error e) { // else the others would get nothing more either
                         log.warn("Failed to send the log of {}", follower.container, e);
                         follower.client.channel().close();
                     }

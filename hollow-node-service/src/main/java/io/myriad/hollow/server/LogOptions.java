@@ -1,7 +1,7 @@
 package io.myriad.hollow.server;
 
+import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 
@@ -36,7 +36,7 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
                     : sinceTime.isEmpty() ? null : Timestamps.parse(sinceTime);
             return new LogOptions(flag(query, "follow"), flag(query, "previous"), flag(query, "timestamps"), since,
                     tail, number(query, "limitBytes", 1), stream.equals("Stderr"));
-        } catch (DateTimeParseException | ArithmeticException malformed) {
+        } catch (DateTimeException | ArithmeticException malformed) {
             throw new Refusal(400, "{\"message\": \"Unable to decode query.\"}");
         }
     }

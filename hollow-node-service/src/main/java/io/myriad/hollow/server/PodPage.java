@@ -10,13 +10,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a simulated pod answers to HTTP requests on any port: a page that names the pod and repeats the request.
@@ -24,7 +27,6 @@ import io.netty.handler.codec.http.HttpVersion;
  * @param node the pod's node
  */
 record PodPage(String namespace, String pod, String node, String port) {
-    private static final int BODY_BYTES_MAX = 1 << 20;
 
     String text(String method, String target) {
         return "pod: " + pod + "\nnamespace: " + namespace + "\nnode: " + node + "\nport: " + port + "\nrequest: "
@@ -34,7 +36,7 @@ record PodPage(String namespace, String pod, String node, String port) {
     /** A connection to the pod, without a network between. For one thread. */
     final class Connection {
         private final EmbeddedChannel server = new EmbeddedChannel(new HttpServerCodec(),
-                new HttpServerKeepAliveHandler(), new HttpObjectAggregator(BODY_BYTES_MAX), new Handler());
+                new HttpServerKeepAliveHandler(), new HttpServerExpectContinueHandler(), new Handler());
 
         /** What the pod answers to these bytes; empty as long as they are no whole request. */
         byte[] answer(byte[] request) {
@@ -58,10 +60,28 @@ record PodPage(String namespace, String pod, String node, String port) {
         }
     }
 
-    private final class Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    /** Discards the body of a request, and answers at its end. */
+    private final class Handler extends SimpleChannelInboundHandler<HttpObject> {
+        private @Nullable HttpRequest current;
+
         @Override
-        protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
-            boolean valid = request.decoderResult().isSuccess();
+        protected void channelRead0(ChannelHandlerContext ctx, HttpObject part) {
+            if (part instanceof HttpRequest request) {
+                current = request;
+            }
+            boolean valid = part.decoderResult().isSuccess();
+            if (current != null && (part instanceof LastHttpContent || !valid)) {
+                answer(ctx, current, valid);
+                current = null;
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ctx.close();
+        }
+
+        private void answer(ChannelHandlerContext ctx, HttpRequest request, boolean valid) {
             byte[] text = (valid ? text(request.method().name(), request.uri()) : "not an HTTP request\n")
                     .getBytes(StandardCharsets.UTF_8);
             boolean head = request.method().name().equals("HEAD");

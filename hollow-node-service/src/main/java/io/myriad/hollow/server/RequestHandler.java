@@ -1,6 +1,7 @@
 package io.myriad.hollow.server;
 
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -39,8 +40,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             api.serve(exchange);
         } catch (Refusal refusal) {
             exchange.answer(refusal.code, refusal.text());
-        } catch (RuntimeException e) {
-            log.warn("Failed to answer {} {}", exchange.method(), exchange.path(), e);
+        } catch (CancellationException clientLeft) {
+            log.debug("The client of {} {} has left", exchange.method(), exchange.target());
+        } catch (RuntimeException | Error e) {
+            log.warn("Failed to answer {} {}", exchange.method(), exchange.target(), e);
             exchange.answer(500, "Internal Server Error: " + e.getMessage());
         }
     }

@@ -1,22 +1,29 @@
 package io.myriad.hollow.server;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.MemoryPool;
+import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.shell.ProgramTime;
 import io.myriad.hollow.shell.Shell;
 
@@ -24,35 +31,57 @@ import io.myriad.hollow.shell.Shell;
 final class Sessions {
     /** How many there can be. */
     static final int SESSIONS_MAX = 1_024;
+    /** How many there can be in one namespace, so that others keep some. */
+    static final int NAMESPACE_SESSIONS_MAX = 768;
+    /** How often a client is probed whose input is not being read, as its leaving would go unnoticed. */
+    private static final int PROBE_SECONDS = 2;
     private static final String TUNNEL = "SPDY/3.1+" + SpdyPortForward.PROTOCOL;
 
     private final PodReader objects;
+    private final ContainerLogs logs;
     private final LogFollowers followers;
     private final InstantSource clock;
-    private final Executor threads;
-    private final AtomicInteger size = new AtomicInteger();
+    private final ProgramExecutor programs;
+    private final MemoryPool memory;
+    private final Map<String, Integer> byNamespace = new HashMap<>();
+    private int size;
 
-    /** @param threads run the commands */
-    Sessions(PodReader objects, LogFollowers followers, InstantSource clock, Executor threads) {
+    Sessions(PodReader objects, ContainerLogs logs, LogFollowers followers, InstantSource clock,
+            ProgramExecutor programs, MemoryPool memory) {
         this.objects = objects;
+        this.logs = logs;
         this.followers = followers;
         this.clock = clock;
-        this.threads = threads;
+        this.programs = programs;
+        this.memory = memory;
     }
 
-    int size() {
-        return size.get();
+    synchronized int size() {
+        return size;
     }
 
-    private void admit() {
-        if (size.incrementAndGet() > SESSIONS_MAX) {
-            size.decrementAndGet();
-            throw new Refusal(429, "too many sessions in containers: " + SESSIONS_MAX);
+    /** Counts a session until its connection is closed, or refuses it. */
+    private void admit(Exchange exchange, JsonNode pod) {
+        String namespace = namespace(pod);
+        synchronized (this) {
+            if (size >= SESSIONS_MAX) {
+                throw new Refusal(429, "too many sessions in containers: " + SESSIONS_MAX);
+            }
+            if (byNamespace.getOrDefault(namespace, 0) >= NAMESPACE_SESSIONS_MAX) {
+                throw new Refusal(429, "too many sessions in namespace " + namespace + ": " + NAMESPACE_SESSIONS_MAX);
+            }
+            count(namespace, 1);
         }
+        exchange.onClose(() -> count(namespace, -1));
     }
 
-    private void opened(Channel channel) {
-        channel.closeFuture().addListener(closed -> size.decrementAndGet());
+    private synchronized void count(String namespace, int change) {
+        size += change;
+        byNamespace.merge(namespace, change, (before, added) -> before + added == 0 ? null : before + added);
+    }
+
+    private static String namespace(JsonNode pod) {
+        return pod.path("metadata").path("namespace").asString("");
     }
 
     /** Runs the command of a request in a container. */
@@ -63,7 +92,8 @@ final class Sessions {
             throw new Refusal(400, "you must specify at least 1 command");
         }
         Set<CommandStream> streams = streams(exchange.query());
-        start(exchange, streams, (in, client) -> run(pod, container, shell -> shell.run(command), streams, in, client));
+        start(exchange, pod, streams,
+                (in, client) -> run(pod, container, shell -> shell.run(command), streams, in, client));
     }
 
     /** Connects a client to a container: to a shell if it has an open input, else to its log. */
@@ -71,19 +101,21 @@ final class Sessions {
         JsonNode container = running(pod, name);
         Set<CommandStream> streams = streams(exchange.query());
         if (streams.contains(CommandStream.STDIN) && container.path("stdin").asBoolean(false)) {
-            start(exchange, streams, (in, client) -> run(pod, container, shell -> {
+            start(exchange, pod, streams, (in, client) -> run(pod, container, shell -> {
                 shell.run(List.of("sh"));
                 return 0; // who is attached does not learn how the container's program ended
             }, streams, in, client));
             return;
         }
         Instant now = clock.instant();
-        ContainerLog log = ContainerLog.of(objects, pod, name, ContainerRun.find(pod, name, false));
+        ContainerLog log = logs.of(exchange::await, pod, name, ContainerRun.find(pod, name, false));
         LogCursor cursor = new LogCursor(log, LogOptions.parse(Map.of("tailLines", List.of("0")), now), now);
-        JsonNode metadata = pod.path("metadata");
-        followers.admit();
-        start(exchange, streams, (in, client) -> followers.add(metadata.path("namespace").asString(""),
-                metadata.path("name").asString(""), name, new AttachedReader(client), cursor));
+        if (!exchange.upgrade().isRequested()) {
+            throw exchange.upgrade().refusal();
+        }
+        followers.admit(exchange, namespace(pod), log);
+        start(exchange, pod, streams, (in, client) -> followers.add(namespace(pod),
+                pod.path("metadata").path("name").asString(""), name, new AttachedReader(client), cursor));
     }
 
     private static JsonNode running(JsonNode pod, String name) {
@@ -119,56 +151,81 @@ final class Sessions {
         int of(Shell shell) throws IOException, InterruptedException;
     }
 
-    private void run(JsonNode pod, JsonNode container, Use use, Set<CommandStream> streams, InputStream in,
+    private void run(JsonNode pod, JsonNode container, Use use, Set<CommandStream> streams, ClientInput input,
             CommandClient client) {
         boolean terminal = streams.contains(CommandStream.RESIZE);
-        threads.execute(() -> CommandSession.run((stdin, stdout, stderr) -> use.of(new Shell(
-                new ContainerView(objects, pod, container), ProgramTime.of(clock), stdin, stdout, stderr, terminal)),
-                terminal, in,
-                client));
+        CompletableFuture<?> session = programs.startSession(namespace(pod), slot -> {
+            try (MemoryPool.Account account = memory.open(namespace(pod))) {
+                Budget budget = new Budget(Shell.SESSION_WORK_MAX, slot::checkpoint, account::reserve);
+                CommandSession.run(
+                        (in, out, err) -> use.of(new Shell(new ContainerView(objects, pod, container, budget),
+                                ProgramTime.of(clock, slot), budget, in, out, err, terminal)),
+                        terminal, input.open(slot),
+                        client, slot);
+            }
+            return client;
+        });
+        session.exceptionally(error -> {
+            client.channel().close();
+            return null;
+        });
+        client.channel().closeFuture().addListener(closed -> session.cancel(false));
     }
 
-    private void start(Exchange exchange, Set<CommandStream> streams, BiConsumer<InputStream, CommandClient> program) {
+    private void start(Exchange exchange, JsonNode pod, Set<CommandStream> streams,
+            BiConsumer<ClientInput, CommandClient> program) {
         Upgrade upgrade = exchange.upgrade();
-        if (upgrade.offersWebSocket(WebSocketCommand.PROTOCOLS)) {
-            admit();
-            upgrade.toWebSocket(WebSocketCommand.PROTOCOLS, channel -> {
-                opened(channel);
-                return List.of(new WebSocketCommand(channel, program));
-            });
-        } else if (upgrade.offersSpdy(SpdyCommand.PROTOCOL)) {
-            admit();
-            upgrade.toSpdy(SpdyCommand.PROTOCOL, channel -> {
-                opened(channel);
-                return List.of(new SpdyCommand(channel, streams, program));
-            });
-        } else {
+        boolean webSocket = upgrade.offersWebSocket(WebSocketCommand.PROTOCOLS);
+        if (!webSocket && !upgrade.offersSpdy(SpdyCommand.PROTOCOL)) {
             throw upgrade.refusal();
+        }
+        admit(exchange, pod);
+        Upgrade.Handlers handlers = channel -> {
+            ClientInput input = new ClientInput(channel, memory.open(namespace(pod)));
+            Consumer<CommandClient> begin = client -> {
+                probeWhilePaused(client);
+                program.accept(input, client);
+            };
+            return List.of(webSocket
+                    ? new WebSocketCommand(channel, input, begin)
+                    : new SpdyCommand(channel, streams, input, begin));
+        };
+        if (webSocket) {
+            upgrade.toWebSocket(WebSocketCommand.PROTOCOLS, handlers);
+        } else {
+            upgrade.toSpdy(SpdyCommand.PROTOCOL, handlers);
         }
     }
 
+    private static void probeWhilePaused(CommandClient client) {
+        Channel channel = client.channel();
+        Future<?> probes = channel.eventLoop().scheduleWithFixedDelay(() -> {
+            if (!channel.config().isAutoRead() && channel.isWritable()) {
+                client.probe();
+            }
+        }, PROBE_SECONDS, PROBE_SECONDS, TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> probes.cancel(false));
+    }
+
     /** Forwards ports to a pod. */
-    void forward(Exchange exchange, Function<String, PodPage> pages) {
+    void forward(Exchange exchange, JsonNode pod, Function<String, PodPage> pages) {
         Upgrade upgrade = exchange.upgrade();
         if (upgrade.offersWebSocket(TUNNEL)) {
-            admit();
+            admit(exchange, pod);
             upgrade.toWebSocket(TUNNEL, channel -> {
-                opened(channel);
-                return List.of(new WebSocketTunnel(), Upgrade.spdy(), new SpdyPortForward(channel, pages));
+                List<ChannelHandler> handlers = new ArrayList<>(List.of(new WebSocketTunnel()));
+                handlers.addAll(Upgrade.spdy());
+                handlers.add(new SpdyPortForward(channel, pages));
+                return handlers;
             });
         } else if (upgrade.offersWebSocket(WebSocketPortForward.PROTOCOL)) {
             List<Integer> ports = ports(exchange.query());
-            admit();
-            upgrade.toWebSocket(WebSocketPortForward.PROTOCOL, channel -> {
-                opened(channel);
-                return List.of(new WebSocketPortForward(ports, pages));
-            });
+            admit(exchange, pod);
+            upgrade.toWebSocket(WebSocketPortForward.PROTOCOL,
+                    channel -> List.of(new WebSocketPortForward(ports, pages)));
         } else if (upgrade.offersSpdy(SpdyPortForward.PROTOCOL)) {
-            admit();
-            upgrade.toSpdy(SpdyPortForward.PROTOCOL, channel -> {
-                opened(channel);
-                return List.of(new SpdyPortForward(channel, pages));
-            });
+            admit(exchange, pod);
+            upgrade.toSpdy(SpdyPortForward.PROTOCOL, channel -> List.of(new SpdyPortForward(channel, pages)));
         } else {
             throw upgrade.refusal();
         }

@@ -1,15 +1,15 @@
 package io.myriad.hollow.server;
 
-import java.io.InputStream;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.spdy.SpdyHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -19,19 +19,19 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
     private static final int LINGER_SECONDS = 10;
 
     private final Set<CommandStream> wanted;
-    private final BiConsumer<InputStream, CommandClient> program;
+    private final Consumer<CommandClient> program;
     private final ClientInput input;
     private final Map<CommandStream, Integer> streams = new EnumMap<>(CommandStream.class);
 
     /**
      * @param wanted the streams that the client has announced
-     * @param program takes the input and the client, and runs elsewhere
+     * @param program starts the command, which runs elsewhere
      */
-    SpdyCommand(Channel channel, Set<CommandStream> wanted, BiConsumer<InputStream, CommandClient> program) {
+    SpdyCommand(Channel channel, Set<CommandStream> wanted, ClientInput input, Consumer<CommandClient> program) {
         super(channel);
         this.wanted = wanted;
         this.program = program;
-        this.input = new ClientInput(channel);
+        this.input = input;
     }
 
     @Override
@@ -50,7 +50,7 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
             }
         }
         if (streams.keySet().containsAll(wanted) && wanted.contains(type)) {
-            program.accept(input, this);
+            program.accept(this);
         }
         return type == CommandStream.STDIN ? new Receiver() {
             @Override
@@ -77,6 +77,11 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
             number = streams.get(stream);
         }
         return number == null ? channel.newSucceededFuture() : send(number, bytes);
+    }
+
+    @Override
+    public void probe() {
+        send(CommandStream.ERROR, new byte[0]).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     @Override

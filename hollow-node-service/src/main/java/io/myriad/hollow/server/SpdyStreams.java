@@ -15,6 +15,7 @@ import io.netty.handler.codec.spdy.DefaultSpdySynReplyFrame;
 import io.netty.handler.codec.spdy.SpdyDataFrame;
 import io.netty.handler.codec.spdy.SpdyFrame;
 import io.netty.handler.codec.spdy.SpdyHeaders;
+import io.netty.handler.codec.spdy.SpdyHeadersFrame;
 import io.netty.handler.codec.spdy.SpdyPingFrame;
 import io.netty.handler.codec.spdy.SpdyRstStreamFrame;
 import io.netty.handler.codec.spdy.SpdyStreamStatus;
@@ -53,9 +54,15 @@ abstract class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, SpdyFrame frame) {
+        if (frame instanceof SpdyHeadersFrame headers && (headers.isInvalid() || headers.isTruncated())) {
+            ctx.close();
+            return;
+        }
         switch (frame) {
             case SpdySynStreamFrame open -> {
-                Receiver receiver = streams.size() < STREAMS_MAX ? opened(open.streamId(), open.headers()) : null;
+                Receiver receiver = streams.size() < STREAMS_MAX && !streams.containsKey(open.streamId())
+                        ? opened(open.streamId(), open.headers())
+                        : null;
                 if (receiver == null) {
                     ctx.writeAndFlush(new DefaultSpdyRstStreamFrame(open.streamId(), SpdyStreamStatus.REFUSED_STREAM));
                     return;

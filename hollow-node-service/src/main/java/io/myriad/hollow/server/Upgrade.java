@@ -23,9 +23,13 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
 import io.netty.handler.codec.spdy.SpdyVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Switches a connection from HTTP to the protocol that its request asks for. */
 final class Upgrade {
+    private static final Logger log = LoggerFactory.getLogger(Upgrade.class);
+
     /** A client sends larger inputs in several messages. */
     private static final int MESSAGE_BYTES_MAX = 1 << 20;
     private static final String STREAM_PROTOCOL = "X-Stream-Protocol-Version";
@@ -48,7 +52,8 @@ final class Upgrade {
     /** Whether the client offers a WebSocket with one of these subprotocols, separated by commas. */
     boolean offersWebSocket(String protocols) {
         return headers.get(HttpHeaderNames.UPGRADE, "").equalsIgnoreCase("websocket")
-                && offers("Sec-WebSocket-Protocol", protocols);
+                && headers.containsValue(HttpHeaderNames.CONNECTION, "Upgrade", true)
+                && headers.contains(HttpHeaderNames.SEC_WEBSOCKET_KEY) && offers("Sec-WebSocket-Protocol", protocols);
     }
 
     /** Whether the client offers SPDY with this protocol of Kubernetes' in it. */
@@ -63,9 +68,14 @@ final class Upgrade {
                 .anyMatch(known::contains);
     }
 
+    /** Whether the client asks for any other protocol. */
+    boolean isRequested() {
+        return headers.contains(HttpHeaderNames.UPGRADE);
+    }
+
     /** What a client is told that offers nothing that is known. */
     Refusal refusal() {
-        return headers.contains(HttpHeaderNames.UPGRADE)
+        return isRequested()
                 ? new Refusal(403, "unable to upgrade: unable to negotiate protocol")
                 : new Refusal(400, "Upgrade request required");
     }
@@ -73,12 +83,13 @@ final class Upgrade {
     void toWebSocket(String protocols, Handlers handlers) {
         WebSocketServerHandshaker13 handshaker = new WebSocketServerHandshaker13(target, protocols,
                 WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(MESSAGE_BYTES_MAX).build());
-        channel.eventLoop().execute(() -> {
+        onEventLoop(() -> {
             handshaker.handshake(channel, new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target,
                     Unpooled.EMPTY_BUFFER, headers, EmptyHttpHeaders.INSTANCE));
             channel.pipeline().remove(RequestHandler.class);
             channel.pipeline().addLast(new WebSocketFrameAggregator(MESSAGE_BYTES_MAX));
             handlers.of(channel).forEach(channel.pipeline()::addLast);
+            channel.pipeline().addLast(new SessionGuard());
         });
     }
 
@@ -87,18 +98,33 @@ final class Upgrade {
                 HttpResponseStatus.SWITCHING_PROTOCOLS);
         response.headers().set(HttpHeaderNames.CONNECTION, "Upgrade").set(HttpHeaderNames.UPGRADE, "SPDY/3.1")
                 .set(STREAM_PROTOCOL, protocol);
-        channel.eventLoop().execute(() -> {
+        onEventLoop(() -> {
             ChannelPipeline pipeline = channel.pipeline();
             channel.writeAndFlush(response);
             pipeline.remove(RequestHandler.class);
             pipeline.remove(HttpObjectAggregator.class);
-            pipeline.addLast(spdy());
+            spdy().forEach(pipeline::addLast);
             handlers.of(channel).forEach(pipeline::addLast);
+            pipeline.addLast(new SessionGuard());
             pipeline.remove(HttpServerCodec.class); // what it has read already goes to the handlers behind it
         });
     }
 
-    static ChannelHandler spdy() {
-        return new SpdyFrameCodec(SpdyVersion.SPDY_3_1);
+    private void onEventLoop(Runnable switching) {
+        channel.eventLoop().execute(() -> {
+            try {
+                if (channel.isActive()) {
+                    switching.run();
+                }
+            } catch (RuntimeException | Error e) {
+                log.warn("Failed to upgrade a connection: {}", e.toString());
+                channel.close();
+            }
+        });
+    }
+
+    /** The handlers that turn bytes into the frames of SPDY. */
+    static List<ChannelHandler> spdy() {
+        return List.of(new SpdyFrameLimit(), new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     }
 }

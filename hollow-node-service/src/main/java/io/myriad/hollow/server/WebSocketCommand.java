@@ -1,7 +1,6 @@
 package io.myriad.hollow.server;
 
-import java.io.InputStream;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -27,11 +26,11 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
     private final Channel channel;
     private final ClientInput input;
 
-    /** @param program takes the input and the client, and runs elsewhere */
-    WebSocketCommand(Channel channel, BiConsumer<InputStream, CommandClient> program) {
+    /** @param program starts the command, which runs elsewhere */
+    WebSocketCommand(Channel channel, ClientInput input, Consumer<CommandClient> program) {
         this.channel = channel;
-        this.input = new ClientInput(channel);
-        program.accept(input, this);
+        this.input = input;
+        program.accept(this);
     }
 
     @Override
@@ -72,6 +71,11 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
     public ChannelFuture send(CommandStream stream, byte[] bytes) {
         return channel.writeAndFlush(new BinaryWebSocketFrame(
                 Unpooled.wrappedBuffer(new byte[]{(byte) stream.ordinal()}, bytes)));
+    }
+
+    @Override
+    public void probe() {
+        channel.writeAndFlush(new PingWebSocketFrame()).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     @Override

@@ -197,8 +197,8 @@ final class Arithmetic {
             throw failure("nested too deeply");
         }
         long value;
-        if (take("++") || take("--")) {
-            int change = expression.substring(0, at).stripTrailing().endsWith("+") ? 1 : -1;
+        int change = take("++") ? 1 : take("--") ? -1 : 0;
+        if (change != 0) {
             String name = name();
             at += name.length();
             value = variable(name) + change;

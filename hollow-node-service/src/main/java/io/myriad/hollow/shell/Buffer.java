@@ -2,37 +2,52 @@ package io.myriad.hollow.shell;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Output that is kept, within the limit to all work. */
+import io.myriad.hollow.program.Budget;
+
+/** Output that is kept, and charged to the budget until it is closed. */
 final class Buffer extends OutputStream {
-    private final Sandbox sandbox;
+    private final Budget budget;
+    private final Budget.Holding memory;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-    Buffer(Sandbox sandbox) {
-        this.sandbox = sandbox;
+    Buffer(Budget budget) {
+        this.budget = budget;
+        this.memory = budget.hold();
     }
 
     @Override
-    public void write(int b) throws IOException {
-        sandbox.spend(1);
+    public void write(int b) {
+        charge(1);
         bytes.write(b);
     }
 
     @Override
-    public void write(byte[] written, int offset, int length) throws IOException {
-        sandbox.spend(length);
+    public void write(byte[] written, int offset, int length) {
+        charge(length);
         bytes.write(written, offset, length);
     }
 
+    private void charge(int length) {
+        budget.spend(length);
+        memory.add(2L * length); // the array grows by doubling
+    }
+
+    @Override
+    public void close() {
+        memory.close();
+    }
+
     byte[] content() {
+        budget.occupy(bytes.size());
         return bytes.toByteArray();
     }
 
     String text() {
+        budget.occupy(Budget.bytes(bytes.size()));
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

@@ -1,6 +1,5 @@
 package io.myriad.hollow.shell;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,7 +25,7 @@ final class BuiltIns {
             }),
             Map.entry("exec", BuiltIns::exec),
             Map.entry("eval", (shell, words) -> shell
-                    .run(new ScriptText(String.join(" ", words.subList(1, words.size()))))),
+                    .run(String.join(" ", words.subList(1, words.size())))),
             Map.entry(".", BuiltIns::include),
             Map.entry("source", BuiltIns::include),
             Map.entry("export", (shell, words) -> declare(shell, words, shell.variables::export)),
@@ -82,18 +81,18 @@ final class BuiltIns {
     private static int include(Interpreter shell, List<String> words) throws IOException, InterruptedException {
         byte[] script = words.size() == 1
                 ? null
-                : shell.sandbox.read(Invocation.absolute(shell.directory, words.get(1)));
+                : shell.sandbox.load(Invocation.absolute(shell.directory, words.get(1)));
         if (script == null) {
             throw new ShellException(".: cannot open " + String.join(" ", words.subList(1, words.size())));
         }
-        return shell.run(new ScriptText(new String(script, StandardCharsets.UTF_8)));
+        return shell.run(new String(script, StandardCharsets.UTF_8));
     }
 
     private static int declare(Interpreter shell, List<String> words, Mark mark) throws IOException {
         for (String word : words.subList(1, words.size())) {
             int equals = word.indexOf('=');
             String name = equals < 0 ? word : word.substring(0, equals);
-            if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
+            if (!ScriptText.isName(name)) {
                 shell.sandbox.lose();
                 throw new ShellException(words.getFirst() + ": " + word + ": bad variable name");
             }
@@ -128,16 +127,16 @@ final class BuiltIns {
 
     private static int set(Interpreter shell, List<String> words) throws IOException {
         if (words.size() == 1) {
-            StringBuilder lines = new StringBuilder();
-            new TreeMap<>(shell.variables.all())
-                    .forEach((name, value) -> lines.append(name).append("='").append(value.replace("'", "'\\''"))
-                            .append("'\n"));
-            shell.out.write(Sandbox.bytes(lines.toString()));
+            for (Map.Entry<String, String> variable : new TreeMap<>(shell.variables.all()).entrySet()) {
+                shell.budget.allocate(variable.getKey().length() + variable.getValue().length());
+                shell.out.write(
+                        Sandbox.bytes(variable.getKey() + "='" + variable.getValue().replace("'", "'\\''") + "'\n"));
+            }
             return 0;
         }
         List<String> rest = options(shell, words.subList(1, words.size()));
         if (!rest.isEmpty() || words.getLast().equals("--")) {
-            shell.arguments = rest.isEmpty() || !rest.getFirst().equals("--") ? rest : rest.subList(1, rest.size());
+            shell.setArguments(rest.isEmpty() || !rest.getFirst().equals("--") ? rest : rest.subList(1, rest.size()));
         }
         return 0;
     }
@@ -183,7 +182,9 @@ final class BuiltIns {
         if (count > shell.arguments.size()) {
             throw new ShellException("shift: can't shift that many");
         }
-        shell.arguments = shell.arguments.subList(count, shell.arguments.size());
+        if (count > 0) {
+            shell.arguments = shell.arguments.subList(count, shell.arguments.size());
+        }
         return 0;
     }
 
@@ -195,31 +196,40 @@ final class BuiltIns {
             shell.sandbox.lose();
             return shell.fail("read: arg count");
         }
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int next = shell.in.read();
-        while (next >= 0 && next != '\n') {
-            if (!raw && next == '\\') {
-                next = shell.in.read();
-                if (next == '\n') {
-                    next = shell.in.read();
-                    continue;
-                }
+        try (Buffer line = new Buffer(shell.budget)) {
+            boolean complete = readLine(shell, raw, line);
+            String text = line.text();
+            String separators = shell.separators();
+            shell.budget.spend(Fields.work(text, separators));
+            Fields fields = new Fields(text, separators);
+            for (String name : names.subList(0, names.size() - 1)) {
+                shell.set(name, fields.next());
             }
-            shell.sandbox.spend(1);
-            line.write(next);
-            next = shell.in.read();
+            shell.set(names.getLast(), fields.rest());
+            return complete ? 0 : 1;
         }
-        String separators = shell.variables.get("IFS");
-        Fields fields = new Fields(line.toString(StandardCharsets.UTF_8), separators == null ? " \t\n" : separators);
-        for (String name : names) {
-            shell.set(name, name.equals(names.getLast()) ? fields.rest() : fields.next());
+    }
+
+    /** Returns false if the input ends before the line does. */
+    private static boolean readLine(Interpreter shell, boolean raw, Buffer line) throws IOException {
+        for (int next = shell.in.read(); next >= 0; next = shell.in.read()) {
+            shell.budget.spend(1);
+            boolean escaped = !raw && next == '\\';
+            int character = escaped ? shell.in.read() : next;
+            if (character == '\n' && !escaped) {
+                return true;
+            }
+            if (character >= 0 && character != '\n') {
+                line.write(character);
+            }
         }
-        return next < 0 ? 1 : 0;
+        return false;
     }
 
     private static int changeDirectory(Interpreter shell, List<String> words) throws IOException {
         String home = shell.variables.get("HOME");
         String path = words.size() > 1 ? words.get(1) : home == null ? "/" : home;
+        shell.budget.spend(path.length());
         String directory = Invocation.absolute(shell.directory, path);
         if (!shell.sandbox.isDirectory(directory)) {
             shell.sandbox.lose(); // the image may have it
@@ -248,7 +258,7 @@ final class BuiltIns {
     private static int trap(Interpreter shell, List<String> words) {
         List<String> events = words.subList(Math.min(2, words.size()), words.size());
         if (events.contains("EXIT") || events.contains("0")) {
-            shell.atExit = words.get(1).equals("-") ? "" : words.get(1);
+            shell.setAtExit(words.get(1).equals("-") ? "" : words.get(1));
         }
         return 0;
     }

@@ -39,7 +39,8 @@ sealed interface Command {
 
     record Branch(List<Word> patterns, Command body) {}
 
-    record Function(String name, Command body) implements Command {}
+    /** @param bytes the memory of its body */
+    record Function(String name, Command body, long bytes) implements Command {}
 
     record Redirected(Command command, List<Redirection> redirections) implements Command {}
 

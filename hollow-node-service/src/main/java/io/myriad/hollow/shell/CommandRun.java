@@ -9,10 +9,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.LimitException;
 
 /**
  * What becomes of a container that runs its own command, as far as {@link Shell} has its programs. The command runs at once, in
@@ -25,8 +29,9 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
     /** What is printed after so much is not shown. */
     private static final int BYTES_MAX = 256 << 10;
     /** Programs that do more than this have not ended by then. */
-    private static final long WORK_MAX = 1_000_000;
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    public static final long WORK_MAX = 2_000_000;
+    /** The exit code of a program that is killed because it needs too much memory. */
+    private static final int KILLED = 137;
     /** The program of the image that is called so. It waits for ever. */
     private static final String PAUSE = "pause";
 
@@ -47,24 +52,31 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
      * Runs the command of a container.
      *
      * @return null if it needs anything that is not known
+     * @throws LimitException if its variables or arguments are too long
      */
-    public static @Nullable CommandRun of(List<String> words, ContainerContent content, Instant started) {
-        return words.isEmpty()
-                ? null
-                : run(words.stream().map(
-                        word -> word.contains("$") ? ContainerContent.expand(word, content.environment()) : word)
-                        .toList(), content, started);
-    }
-
-    private static @Nullable CommandRun run(List<String> command, ContainerContent content, Instant started) {
+    public static @Nullable CommandRun of(List<String> words, ContainerContent content, Instant started,
+            Budget budget) {
+        if (words.isEmpty()) {
+            return null;
+        }
+        Map<String, String> environment = content.environment();
+        VariableReferences references = new VariableReferences(budget);
+        List<String> command = words.stream().map(word -> references.expand(word, environment)).toList();
         Output output = new Output(started);
-        Sandbox sandbox = new Sandbox(content, output, WORK_MAX, false);
+        Sandbox sandbox = new Sandbox(content, output, budget, false);
         int exitCode = 0;
         try {
+
             exitCode = new Shell(sandbox, InputStream.nullInputStream(), output, output).run(command);
-        } catch (WorkLimitException neverEnds) {
-            output.sleep(FOR_EVER);
-        } catch (IOException | InterruptedException e) {
+        } catch (LimitException e) {
+            if (e.limit() == LimitException.Limit.WORK) {
+                output.now = output.end;
+            } else {
+                exitCode = KILLED;
+            }
+        } catch (InterruptedException neverWakes) {
+            output.now = output.end;
+        } catch (IOException e) {
             throw new IllegalStateException("nothing is read or waited for", e);
         }
         output.endLine();
@@ -77,11 +89,14 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
     private static final class Output extends OutputStream implements ProgramTime {
         private final List<Line> lines = new ArrayList<>();
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        /** No program runs beyond this time. */
+        private final Instant end;
         private Instant now;
         private int bytes;
 
         Output(Instant started) {
             this.now = started;
+            this.end = started.plus(FOR_EVER);
         }
 
         @Override
@@ -90,7 +105,10 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
         }
 
         @Override
-        public void sleep(Duration duration) {
+        public void sleep(Duration duration) throws InterruptedException {
+            if (!now.plus(duration).isBefore(end)) {
+                throw new InterruptedException("the program sleeps for ever");
+            }
             now = now.plus(duration);
         }
 

@@ -17,6 +17,9 @@ final class Conditions {
             "!=", (left, right) -> !left.equals(right), "<", (left, right) -> left.compareTo(right) < 0, ">",
             (left, right) -> left.compareTo(right) > 0);
 
+    /** How deep parentheses and negations may be nested. */
+    private static final int DEPTH_MAX = 50;
+
     /** A test of one word. */
     private interface Test {
         boolean holds(Conditions conditions, String word) throws IOException;
@@ -39,6 +42,7 @@ final class Conditions {
     private final Invocation invocation;
     private final List<String> words;
     private int at;
+    private int depth;
 
     private Conditions(Invocation invocation, List<String> words) {
         this.invocation = invocation;
@@ -90,6 +94,15 @@ final class Conditions {
     }
 
     private boolean one() throws IOException {
+        if (++depth > DEPTH_MAX) {
+            throw new ShellException("nested too deeply");
+        }
+        boolean holds = primary();
+        depth--;
+        return holds;
+    }
+
+    private boolean primary() throws IOException {
         int left = words.size() - at;
         if (left == 0) {
             throw new ShellException("argument expected");
@@ -120,7 +133,7 @@ final class Conditions {
         if (test != null) {
             return test.holds(this, words.get(at++));
         }
-        if (left > 1 && first.matches("-[a-zA-Z]")) {
+        if (left > 1 && first.length() == 2 && first.charAt(0) == '-' && Character.isLetter(first.charAt(1))) {
             invocation.sandbox().lose();
             throw new ShellException(first + ": unexpected operator");
         }

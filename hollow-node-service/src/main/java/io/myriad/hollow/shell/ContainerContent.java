@@ -1,5 +1,6 @@
 package io.myriad.hollow.shell;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -24,32 +25,21 @@ public interface ContainerContent {
     /** The contents of the known files, by their absolute paths; of a directory without files the path ends with a slash. */
     SortedMap<String, byte[]> files();
 
-    /** Whether a path is in a volume, where others may write too. */
-    boolean isMounted(String path);
+    /** Where volumes are mounted, to which others may write too. */
+    List<String> mounts();
 
-    /** Whether a path is in a volume of a pod's container. */
-    static boolean isMounted(JsonNode container, String path) {
-        return container.path("volumeMounts").valueStream()
-                .anyMatch(
-                        mount -> (path + "/").startsWith(mount.path("mountPath").asString("").replaceAll("/*$", "/")));
+    /** Where the volumes of a pod's container are mounted. */
+    static List<String> mounts(JsonNode container) {
+        return container.path("volumeMounts").valueStream().map(mount -> mount.path("mountPath").asString(""))
+                .toList();
     }
 
-    /** Puts in the values of variables, written as {@code $(NAME)}; {@code $$} stands for a dollar sign. */
-    static String expand(String text, Map<String, String> variables) {
-        StringBuilder expanded = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            int end = text.startsWith("$(", i) ? text.indexOf(')', i) : -1;
-            String value = end < 0 ? null : variables.get(text.substring(i + 2, end));
-            if (text.startsWith("$$", i)) {
-                expanded.append('$');
-                i++;
-            } else if (value != null) {
-                expanded.append(value);
-                i = end;
-            } else {
-                expanded.append(text.charAt(i));
-            }
+    /** A path without the slashes at its end. */
+    static String withoutTrailingSlashes(String path) {
+        int end = path.length();
+        while (end > 0 && path.charAt(end - 1) == '/') {
+            end--;
         }
-        return expanded.toString();
+        return path.substring(0, end);
     }
 }

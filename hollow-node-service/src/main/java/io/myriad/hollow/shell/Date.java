@@ -18,6 +18,9 @@ final class Date {
             field('p', "a"), field('R', "HH:mm"), field('S', "ss"), field('T', "HH:mm:ss"), field('y', "uu"),
             field('Y', "uuuu"), field('z', "xx"), field('Z', "'UTC'"));
 
+    /** What formatting one field costs. */
+    private static final int FIELD_WORK = 20;
+
     private Date() {}
 
     private static Map.Entry<Character, DateTimeFormatter> field(char letter, String pattern) {
@@ -39,6 +42,7 @@ final class Date {
                 text.append(c);
                 continue;
             }
+            invocation.budget().allocate(FIELD_WORK);
             char letter = format.charAt(i);
             DateTimeFormatter field = FIELDS.get(letter);
             if (letter == 's') {

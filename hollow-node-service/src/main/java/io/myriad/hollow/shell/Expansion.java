@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.Word.Part;
 
 /** Makes fields of words: puts in values, splits them, and looks for files that match. For one use. */
@@ -19,8 +20,7 @@ final class Expansion {
 
     private Expansion(Interpreter shell) {
         this.shell = shell;
-        String set = shell.variables.get("IFS");
-        this.separators = set == null ? " \t\n" : set;
+        this.separators = shell.separators();
     }
 
     /** The fields that some words give. */
@@ -56,17 +56,26 @@ final class Expansion {
 
     /** @param splitsText whether also what stands in the script is split, as an argument in braces is */
     private void expand(Word word, boolean splits, boolean splitsText) throws IOException, InterruptedException {
-        for (Part part : word.parts()) {
-            switch (part) {
-                case Part.Text text -> add(text.text(), text.quoted(), splitsText);
-                case Part.Variable variable -> expand(variable, splits);
-                case Part.Output output ->
-                    add(shell.output(output.commands()), output.quoted(), splits);
-                case Part.Sum sum ->
-                    add(Long.toString(Arithmetic.evaluate(text(shell, sum.expression()), shell.names())),
-                            sum.quoted(), splits);
+        shell.budget.spend(1L + word.parts().size());
+        shell.sandbox.enter();
+        try {
+            for (Part part : word.parts()) {
+                switch (part) {
+                    case Part.Text text -> add(text.text(), text.quoted(), splitsText);
+                    case Part.Variable variable -> expand(variable, splits);
+                    case Part.Output output -> add(shell.output(output.commands()), output.quoted(), splits);
+                    case Part.Sum sum -> add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
+                }
             }
+        } finally {
+            shell.sandbox.leave();
         }
+    }
+
+    private long sum(Word expression) throws IOException, InterruptedException {
+        String text = text(shell, expression);
+        shell.budget.spend(text.length());
+        return Arithmetic.evaluate(text, shell.names());
     }
 
     private void expand(Part.Variable variable, boolean splits) throws IOException, InterruptedException {
@@ -107,21 +116,24 @@ final class Expansion {
         }
         String known = value == null ? "" : value;
         add(switch (operator) {
-            case "length" -> Integer.toString(known.codePointCount(0, known.length()));
+            case "length" -> {
+                shell.budget.spend(known.length() / 16);
+                yield Integer.toString(known.codePointCount(0, known.length()));
+            }
             case "#", "##", "%", "%%" -> trimmed(known, operator, pattern(shell, variable.argument()));
             default -> known;
         }, variable.quoted(), splits);
     }
 
     /** Without the shortest or longest begin or end that matches. */
-    private String trimmed(String value, String operator, String pattern) throws IOException {
+    private String trimmed(String value, String operator, String pattern) {
         boolean begin = operator.startsWith("#");
         boolean longest = operator.length() == 2;
         for (int i = 0; i <= value.length(); i++) {
-            shell.sandbox.spend(value.length());
+            shell.budget.spend(value.length() / 16 + 1L); // the copy
             int length = longest ? value.length() - i : i;
             int cut = begin ? length : value.length() - length;
-            if (Pattern.matches(pattern, begin ? value.substring(0, cut) : value.substring(cut))) {
+            if (Pattern.matches(pattern, begin ? value.substring(0, cut) : value.substring(cut), shell.budget)) {
                 return begin ? value.substring(cut) : value.substring(0, cut);
             }
         }
@@ -129,11 +141,11 @@ final class Expansion {
     }
 
     /** All arguments of the shell: a field each if they are asked for so, or if they are not quoted. */
-    private void addArguments(boolean each, boolean quoted, boolean splits) throws IOException {
+    private void addArguments(boolean each, boolean quoted, boolean splits) {
         List<String> arguments = shell.arguments;
         if (!splits || quoted && !each) {
             String separator = each ? " " : separators.isEmpty() ? "" : separators.substring(0, 1);
-            add(String.join(separator, arguments), true, false);
+            add(shell.joinArguments(separator), true, false);
             return;
         }
         if (arguments.isEmpty() && field.isEmpty()) {
@@ -147,8 +159,8 @@ final class Expansion {
         }
     }
 
-    private void add(String text, boolean quoted, boolean splits) throws IOException {
-        shell.sandbox.spend(text.length());
+    private void add(String text, boolean quoted, boolean splits) {
+        shell.budget.allocate(text.length());
         if (quoted) {
             field.append(Pattern.quote(text));
             open = true;
@@ -161,6 +173,7 @@ final class Expansion {
     }
 
     private void split(String text) {
+        shell.budget.spend(Fields.work(text, separators));
         for (char c : text.toCharArray()) {
             if (separators.indexOf(c) < 0) {
                 field.append(c == '\\' ? "\\" : "").append(c);
@@ -179,6 +192,7 @@ final class Expansion {
 
     private void close() {
         if (open) {
+            shell.budget.occupy(Budget.bytes(0));
             fields.add(field.toString());
             field.setLength(0);
             open = false;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.myriad.hollow.program.Budget;
+
 /** The program {@code expr}, for integer arithmetic and comparisons. */
 final class Expr {
     /** Binary operators, in ascending order of precedence. */
@@ -13,15 +15,17 @@ final class Expr {
     private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");
 
     private final List<String> words;
+    private final Budget budget;
     private int at;
 
-    private Expr(List<String> words) {
+    private Expr(List<String> words, Budget budget) {
         this.words = words;
+        this.budget = budget;
     }
 
     static int run(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
-        Expr expression = new Expr(words);
+        Expr expression = new Expr(words, invocation.budget());
         try {
             String value = expression.evaluate(0);
             if (expression.at < words.size()) {
@@ -43,6 +47,7 @@ final class Expr {
         }
         String left = evaluate(level + 1);
         while (at < words.size() && LEVELS.get(level).contains(words.get(at))) {
+            budget.spend(left.length());
             left = apply(words.get(at++), left, evaluate(level + 1));
         }
         return left;

@@ -3,39 +3,45 @@ package io.myriad.hollow.shell;
 /** Takes the fields of a line one by one, as {@code read} does. */
 final class Fields {
     private final String separators;
-    private String line;
+    private final String line;
+    private int at;
 
     Fields(String line, String separators) {
         this.separators = separators;
-        this.line = withoutBlanks(line);
+        this.line = line;
+        skipBlanks();
     }
 
-    private boolean separates(int at) {
-        return separators.indexOf(line.charAt(at)) >= 0;
+    /** The work of looking for separators in a text. */
+    static long work(String text, String separators) {
+        return (long) text.length() * (separators.length() / 16);
     }
 
-    private boolean isBlank(char c) {
-        return Character.isWhitespace(c) && separators.indexOf(c) >= 0;
+    private boolean separates(int index) {
+        return separators.indexOf(line.charAt(index)) >= 0;
     }
 
-    private String withoutBlanks(String text) {
-        int start = 0;
-        while (start < text.length() && isBlank(text.charAt(start))) {
-            start++;
+    private boolean isBlank(int index) {
+        return Character.isWhitespace(line.charAt(index)) && separates(index);
+    }
+
+    private void skipBlanks() {
+        while (at < line.length() && isBlank(at)) {
+            at++;
         }
-        return text.substring(start);
     }
 
     /** The next field; empty when there is none. */
     String next() {
-        int end = 0;
-        while (end < line.length() && !separates(end)) {
-            end++;
+        int start = at;
+        while (at < line.length() && !separates(at)) {
+            at++;
         }
-        String field = line.substring(0, end);
-        line = withoutBlanks(line.substring(end));
-        if (!line.isEmpty() && separates(0)) {
-            line = withoutBlanks(line.substring(1));
+        String field = line.substring(start, at);
+        skipBlanks();
+        if (at < line.length() && separates(at)) {
+            at++;
+            skipBlanks();
         }
         return field;
     }
@@ -43,9 +49,9 @@ final class Fields {
     /** All that is left, without blanks at its end. */
     String rest() {
         int end = line.length();
-        while (end > 0 && isBlank(line.charAt(end - 1))) {
+        while (end > at && isBlank(end - 1)) {
             end--;
         }
-        return line.substring(0, end);
+        return line.substring(at, end);
     }
 }

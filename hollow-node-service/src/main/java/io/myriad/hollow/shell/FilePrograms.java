@@ -30,7 +30,7 @@ final class FilePrograms {
                 use.of("", invocation.in());
                 continue;
             }
-            byte[] content = invocation.sandbox().read(invocation.absolute(path));
+            byte[] content = invocation.sandbox().load(invocation.absolute(path));
             if (content == null || path.endsWith("/")) {
                 code = invocation.fail(1, path + (invocation.sandbox().isDirectory(invocation.absolute(path))
                         ? ": Is a directory"
@@ -74,8 +74,6 @@ final class FilePrograms {
             }
             try {
                 invocation.sandbox().write(absolute, new byte[0]);
-            } catch (WorkLimitException e) {
-                throw e;
             } catch (IOException e) {
                 code = invocation.fail(1, path + MISSING);
             }
@@ -135,6 +133,7 @@ final class FilePrograms {
         return read(invocation, words, (path, content) -> {
             int left = lines;
             for (int next = left > 0 ? content.read() : -1; next >= 0; next = left > 0 ? content.read() : -1) {
+                invocation.budget().spend(1);
                 invocation.out().write(next);
                 left -= next == '\n' ? 1 : 0;
             }
@@ -151,7 +150,7 @@ final class FilePrograms {
         return read(invocation, paths(invocation), (path, content) -> {
             long count = 0;
             for (int next = content.read(); next >= 0; next = content.read()) {
-                invocation.sandbox().spend(1);
+                invocation.budget().spend(1);
                 count += !lines || next == '\n' ? 1 : 0;
             }
             invocation.print(count + (path.isEmpty() ? "" : " " + path) + "\n");
@@ -169,17 +168,19 @@ final class FilePrograms {
         int code = 0;
         for (String path : arguments.subList(2, arguments.size())) {
             String wanted = invocation.absolute(path);
-            boolean found = false;
-            for (Map.Entry<String, byte[]> file : invocation.sandbox().files().entrySet()) {
-                if (file.getKey().equals(wanted) || file.getKey().startsWith(wanted.equals("/") ? "/" : wanted + "/")) {
-                    archive.add(file.getKey().substring(1), file.getValue());
-                    found = true;
-                }
+            byte[] single = invocation.sandbox().files().get(wanted);
+            Map<String, byte[]> files = single == null
+                    ? invocation.sandbox().below(wanted.equals("/") ? "/" : wanted + "/")
+                    : Map.of(wanted, single);
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                invocation.budget().spend(2L * TarWriter.BLOCK_BYTES + file.getValue().length);
+                archive.add(file.getKey().substring(1), file.getValue());
             }
-            if (!found) {
+            if (files.isEmpty()) {
                 code = invocation.fail(Invocation.MISUSED, path + ": Cannot stat" + MISSING);
             }
         }
+        invocation.budget().spend(TarWriter.BLOCK_BYTES);
         archive.end();
         return code;
     }

@@ -10,15 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.JumpException.Target;
 
 /** Runs the commands of a shell. A part of it that must not change it runs in a copy. For one thread. */
 final class Interpreter {
-    /** How deep commands may call each other. */
-    private static final int DEPTH_MAX = 200;
+
     /** What a command costs beside the characters that it produces. */
     private static final int COMMAND_WORK = 10;
     private static final int NOT_FOUND = 127;
@@ -40,24 +41,39 @@ final class Interpreter {
         }
     }
 
+    /** The state of the shell itself, or of a function call. */
+    private static final class Frame {
+        /** The values that a function's own variables had before. */
+        private final Map<String, @Nullable String> hidden = new LinkedHashMap<>();
+        private final Budget.Holding memory;
+        /** The memory of the arguments that {@code set} has given it. */
+        private long argumentBytes;
+
+        Frame(Budget.Holding memory) {
+            this.memory = memory;
+        }
+    }
+
     final Sandbox sandbox;
+    final Budget budget;
     final Variables variables;
     final Set<Option> options = EnumSet.noneOf(Option.class);
-    private final Map<String, Command> functions = new HashMap<>();
+    private final Map<String, Command.Function> functions = new HashMap<>();
+    /** The memory of what this shell retains besides its variables. */
+    private final Budget.Holding memory;
     String name = "sh";
     List<String> arguments = List.of();
     String directory = "/";
     /** The commands for the end, or empty. */
-    String atExit = "";
+    private String atExit = "";
     InputStream in;
     OutputStream out;
     OutputStream err;
-    /** The values that a function's own variables had before. */
-    private Map<String, @Nullable String> hidden = new LinkedHashMap<>();
+    private Frame frame;
     private int status;
     /** The exit code of the last commands whose output was put into a word. */
     private int outputStatus;
-    private int depth;
+
     private int loops;
     private int calls;
     /** Somebody looks at the exit code of what runs, so that failures are no errors. */
@@ -65,6 +81,9 @@ final class Interpreter {
 
     Interpreter(Sandbox sandbox, Variables variables, InputStream in, OutputStream out, OutputStream err) {
         this.sandbox = sandbox;
+        this.budget = sandbox.budget;
+        this.memory = budget.hold();
+        this.frame = new Frame(memory);
         this.variables = variables;
         this.in = in;
         this.out = out;
@@ -74,12 +93,13 @@ final class Interpreter {
     private Interpreter copy(InputStream input, OutputStream output) {
         Interpreter copy = new Interpreter(sandbox, variables.copy(), input, output, err);
         copy.options.addAll(options);
-        copy.functions.putAll(functions);
+        budget.spend(functions.size());
+        functions.values().forEach(copy::define);
         copy.name = name;
         copy.arguments = arguments;
         copy.directory = directory;
         copy.status = status;
-        copy.depth = depth;
+
         copy.tested = tested;
         return copy;
     }
@@ -98,14 +118,14 @@ final class Interpreter {
     @Nullable
     String value(String variable) {
         char first = variable.charAt(0);
-        if (Character.isDigit(first)) {
+        if (first >= '0' && first <= '9') {
             int index = variable.length() > 9 ? Integer.MAX_VALUE : Integer.parseInt(variable);
             return index == 0 ? name : index <= arguments.size() ? arguments.get(index - 1) : null;
         }
         return switch (variable) {
             case "?" -> Integer.toString(status);
             case "#" -> Integer.toString(arguments.size());
-            case "@", "*" -> String.join(" ", arguments);
+            case "@", "*" -> joinArguments(" ");
             case "$" -> "1";
             case "!" -> null;
             case "-" -> letters();
@@ -117,6 +137,38 @@ final class Interpreter {
                 yield value;
             }
         };
+    }
+
+    String joinArguments(String separator) {
+        arguments.forEach(argument -> budget.allocate(argument.length()));
+        return String.join(separator, arguments);
+    }
+
+    void setArguments(List<String> words) {
+        long bytes = words.stream().mapToLong(word -> Budget.bytes(word.length())).sum();
+        frame.memory.add(bytes - frame.argumentBytes);
+        frame.argumentBytes = bytes;
+        arguments = List.copyOf(words);
+    }
+
+    void setAtExit(String commands) {
+        retain(2L * (commands.length() - atExit.length()));
+        atExit = commands;
+    }
+
+    /** Charges memory until this shell ends. */
+    void retain(long bytes) {
+        memory.add(bytes);
+    }
+
+    private void define(Command.Function function) {
+        Command.Function before = functions.put(function.name(), function);
+        retain(function.bytes() - (before == null ? 0 : before.bytes()));
+    }
+
+    /** The characters at which fields are split. */
+    String separators() {
+        return variables.all().getOrDefault("IFS", " \t\n");
     }
 
     private String letters() {
@@ -140,14 +192,20 @@ final class Interpreter {
 
     /** Gives a function a variable of its own. */
     void hide(String variable) {
-        hidden.putIfAbsent(variable, variables.get(variable));
+        if (!frame.hidden.containsKey(variable)) {
+            String value = variables.get(variable);
+            frame.memory.add(Variables.bytes(variable, value == null ? "" : value));
+            frame.hidden.put(variable, value);
+        }
     }
 
     Arithmetic.Names names() {
         return new Arithmetic.Names() {
             @Override
             public @Nullable String get(String variable) throws ShellException {
-                return required(variable, value(variable));
+                String value = value(variable);
+                budget.spend(value == null ? 0 : value.length());
+                return required(variable, value);
             }
 
             @Override
@@ -159,9 +217,11 @@ final class Interpreter {
 
     /** What commands print, without empty lines at the end. */
     String output(Command commands) throws IOException, InterruptedException {
-        Buffer output = new Buffer(sandbox);
-        outputStatus = copy(in, output).subshell(commands);
-        String text = output.text();
+        String text;
+        try (Buffer output = new Buffer(budget)) {
+            outputStatus = copy(in, output).subshell(commands);
+            text = output.text();
+        }
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == '\n') {
             end--;
@@ -170,7 +230,7 @@ final class Interpreter {
     }
 
     /** The files whose paths match a pattern, in order. */
-    List<String> match(String pattern) throws IOException {
+    List<String> match(String pattern) {
         return options.contains(Option.NOGLOB) ? List.of() : sandbox.match(directory, pattern);
     }
 
@@ -181,10 +241,12 @@ final class Interpreter {
      *
      * @throws SyntaxException when it comes to what it cannot read
      */
-    int run(ScriptText script) throws IOException, InterruptedException {
-        ScriptParser parser = new ScriptParser(script);
+    int run(String script) throws IOException, InterruptedException {
+        ScriptParser parser = new ScriptParser(new ScriptText(script, budget));
+        long mark = budget.mark();
         for (Command next = parser.next(); next != null; next = parser.next()) {
             run(next);
+            budget.release(mark);
         }
         return status;
     }
@@ -198,6 +260,7 @@ final class Interpreter {
 
     /** Tells a problem, and returns the exit code for it. */
     int fail(String message) throws IOException {
+        budget.spend(name.length() + message.length());
         err.write(Sandbox.bytes(name + ": " + message + "\n"));
         return Invocation.MISUSED;
     }
@@ -214,16 +277,17 @@ final class Interpreter {
 
     /** Runs something, and what is to run at the end. */
     int toEnd(Body body) throws IOException, InterruptedException {
-        status = exitCode(body);
-        if (!atExit.isEmpty()) {
-            int code = status;
-            ScriptText last = new ScriptText(atExit);
-            status = exitCode(() -> {
-                run(last);
-                return code;
-            });
+        try (variables; memory) {
+            status = exitCode(body);
+            if (!atExit.isEmpty()) {
+                int code = status;
+                status = exitCode(() -> {
+                    run(atExit);
+                    return code;
+                });
+            }
+            return status;
         }
-        return status;
     }
 
     private int exitCode(Body body) throws IOException, InterruptedException {
@@ -239,15 +303,14 @@ final class Interpreter {
     }
 
     private int run(Command command) throws IOException, InterruptedException {
-        if (depth == DEPTH_MAX) {
-            throw new ShellException("commands are nested too deeply");
-        }
-        depth++;
+        long mark = budget.mark();
+        sandbox.enter();
         try {
-            sandbox.spend(COMMAND_WORK);
+            budget.spend(COMMAND_WORK);
             status = start(command);
         } finally {
-            depth--;
+            sandbox.leave();
+            budget.release(mark);
         }
         boolean fails = status != 0 && !tested && options.contains(Option.ERREXIT);
         if (fails && (command instanceof Command.Simple || command instanceof Command.Pipeline
@@ -279,7 +342,8 @@ final class Interpreter {
             case Command.For loop -> forEach(loop);
             case Command.Case choice -> choose(choice);
             case Command.Function function -> {
-                functions.put(function.name(), function.body());
+                budget.spend(function.name().length());
+                define(function);
                 yield 0;
             }
             case Command.Redirected redirected -> redirect(redirected);
@@ -330,6 +394,7 @@ final class Interpreter {
 
     private int forEach(Command.For loop) throws IOException, InterruptedException {
         List<Word> words = loop.words();
+        budget.occupy(words == null ? frame.argumentBytes : 0); // the body may replace the arguments
         Iterator<String> values = (words == null ? arguments : Expansion.fields(this, words)).iterator();
         return repeat(() -> {
             if (!values.hasNext()) {
@@ -344,7 +409,7 @@ final class Interpreter {
         String subject = Expansion.text(this, choice.subject());
         for (Command.Branch branch : choice.branches()) {
             for (Word pattern : branch.patterns()) {
-                if (Pattern.matches(Expansion.pattern(this, pattern), subject)) {
+                if (Pattern.matches(Expansion.pattern(this, pattern), subject, budget)) {
                     return run(branch.body());
                 }
             }
@@ -359,10 +424,11 @@ final class Interpreter {
         int code = 0;
         for (Command command : commands) {
             boolean last = command == commands.getLast();
-            Buffer buffer = new Buffer(sandbox);
-            code = copy(input, last ? out : buffer).subshell(command);
+            try (Buffer buffer = new Buffer(budget)) {
+                code = copy(input, last ? out : buffer).subshell(command);
+                input = buffer.input();
+            }
             failed = code == 0 ? failed : code;
-            input = buffer.input();
         }
         return options.contains(Option.PIPEFAIL) ? failed : code;
     }
@@ -375,7 +441,8 @@ final class Interpreter {
         Map<String, String> assigned = new LinkedHashMap<>();
         for (Command.Assignment assignment : command.assignments()) {
             String value = Expansion.text(this, assignment.value());
-            trace(assignment.name() + "=" + value);
+            budget.spend(assignment.name().length());
+            trace(() -> assignment.name() + "=" + value);
             if (words.isEmpty()) {
                 set(assignment.name(), value);
             } else {
@@ -385,8 +452,8 @@ final class Interpreter {
         if (words.isEmpty()) {
             return outputStatus;
         }
-        trace(String.join(" ", words));
-        Command function = functions.get(words.getFirst());
+        trace(() -> String.join(" ", words));
+        Command.Function function = functions.get(words.getFirst());
         BuiltIn part = function == null
                 ? BuiltIns.TABLE.get(words.getFirst())
                 : (shell, all) -> call(function, all.subList(1, all.size()));
@@ -395,7 +462,9 @@ final class Interpreter {
         }
         Map<String, @Nullable String> before = new LinkedHashMap<>();
         for (Map.Entry<String, String> one : assigned.entrySet()) {
-            before.put(one.getKey(), variables.get(one.getKey()));
+            String value = variables.get(one.getKey());
+            budget.occupy(Variables.bytes(one.getKey(), value));
+            before.put(one.getKey(), value);
             set(one.getKey(), one.getValue());
         }
         try {
@@ -405,9 +474,9 @@ final class Interpreter {
         }
     }
 
-    private void trace(String line) throws IOException {
+    private void trace(Supplier<String> line) throws IOException {
         if (options.contains(Option.XTRACE)) {
-            err.write(Sandbox.bytes("+ " + line + "\n"));
+            err.write(Sandbox.bytes("+ " + line.get() + "\n"));
         }
     }
 
@@ -417,14 +486,15 @@ final class Interpreter {
         }
     }
 
-    private int call(Command function, List<String> with) throws IOException, InterruptedException {
+    private int call(Command.Function function, List<String> with) throws IOException, InterruptedException {
         List<String> argumentsBefore = arguments;
-        Map<String, @Nullable String> hiddenBefore = hidden;
+        Frame caller = frame;
+        budget.occupy(function.bytes()); // it may be redefined while it runs
         arguments = with;
-        hidden = new LinkedHashMap<>();
+        frame = new Frame(budget.hold());
         calls++;
         try {
-            return run(function);
+            return run(function.body());
         } catch (JumpException jump) {
             if (jump.target() != Target.CALLER) {
                 throw jump;
@@ -432,9 +502,11 @@ final class Interpreter {
             return jump.value();
         } finally {
             calls--;
-            restore(hidden);
-            hidden = hiddenBefore;
+            Frame ended = frame;
+            frame = caller;
             arguments = argumentsBefore;
+            ended.memory.close();
+            restore(ended.hidden);
         }
     }
 
@@ -446,12 +518,15 @@ final class Interpreter {
             String message = "exec: \"" + path + "\": executable file not found in $PATH. Simulated containers know "
                     + String.join(", ", Programs.names()) + "\n";
             sandbox.lose();
-            sandbox.spend(message.length());
+            budget.spend(message.length());
             err.write(Sandbox.bytes(message));
             return NOT_FOUND;
         }
-        Map<String, String> environment = variables.environment();
-        environment.putAll(assigned);
+        Supplier<Map<String, String>> environment = () -> {
+            Map<String, String> exported = variables.environment();
+            exported.putAll(assigned);
+            return exported;
+        };
         return program
                 .run(new Invocation(sandbox, path, words.subList(1, words.size()), environment, directory, in, out,
                         err));

@@ -5,20 +5,34 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** What a program gets when it is called. */
-record Invocation(Sandbox sandbox, String name, List<String> arguments, Map<String, String> environment,
+import io.myriad.hollow.program.Budget;
+
+/**
+ * What a program gets when it is called.
+ *
+ * @param environment copies the variables, which few programs need
+ */
+record Invocation(Sandbox sandbox, String name, List<String> arguments,
+        Supplier<Map<String, String>> environment,
         String directory, InputStream in, OutputStream out, OutputStream err) {
     /** The exit code of a program that is called in a wrong way. */
     static final int MISUSED = 2;
 
+    Budget budget() {
+        return sandbox.budget;
+    }
+
     int print(String text) throws IOException {
+        budget().spend(text.length());
         out.write(Sandbox.bytes(text));
         return 0;
     }
 
     /** Says what went wrong, and returns the exit code. */
     int fail(int code, String message) throws IOException {
+        budget().spend(name.length() + message.length());
         err.write(Sandbox.bytes(name + ": " + message + "\n"));
         return code;
     }
@@ -30,6 +44,7 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments, Map<Stri
     }
 
     String absolute(String path) {
+        budget().spend(directory.length());
         return absolute(directory, path);
     }
 

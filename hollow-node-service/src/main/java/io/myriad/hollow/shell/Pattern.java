@@ -1,8 +1,13 @@
 package io.myriad.hollow.shell;
 
+import io.myriad.hollow.program.Budget;
+
 /** Patterns with {@code *}, {@code ?} and {@code [...]}. A backslash takes the special meaning from the next character. */
 final class Pattern {
     private static final String SPECIAL = "*?[]\\!-^";
+
+    /** The longest name of a character class, with its brackets and colons. */
+    private static final int CLASS_LENGTH_MAX = 16;
 
     private Pattern() {}
 
@@ -43,18 +48,20 @@ final class Pattern {
     }
 
     /** Each star takes as little as possible and gets more when the rest does not match: only the last one matters. */
-    static boolean matches(String pattern, String text) {
+    static boolean matches(String pattern, String text, Budget budget) {
+        budget.spend(pattern.length());
         int p = 0;
         int t = 0;
         int star = -1;
         int starText = 0;
         while (t < text.length()) {
+            budget.spend(1);
             if (p < pattern.length() && pattern.charAt(p) == '*') {
                 star = p++;
                 starText = t;
                 continue;
             }
-            int next = p < pattern.length() ? matchOne(pattern, p, text.charAt(t)) : -1;
+            int next = p < pattern.length() ? matchOne(pattern, p, text.charAt(t), budget) : -1;
             if (next >= 0) {
                 p = next;
                 t++;
@@ -72,12 +79,12 @@ final class Pattern {
     }
 
     /** Where the pattern goes on after it has matched a character, or -1. */
-    private static int matchOne(String pattern, int at, char c) {
+    private static int matchOne(String pattern, int at, char c, Budget budget) {
         char first = pattern.charAt(at);
         if (first == '?') {
             return at + 1;
         }
-        int end = first == '[' ? endOfSet(pattern, at) : -1;
+        int end = first == '[' ? endOfSet(pattern, at, budget) : -1;
         if (end > 0) {
             return isInSet(pattern, at + 1, end, c) ? end + 1 : -1;
         }
@@ -86,20 +93,29 @@ final class Pattern {
     }
 
     /** The closing bracket, or -1 if the opening one stands for itself. */
-    private static int endOfSet(String pattern, int at) {
+    private static int endOfSet(String pattern, int at, Budget budget) {
         int i = at + 1;
         i += i < pattern.length() && isNegation(pattern.charAt(i)) ? 1 : 0;
         for (int first = i; i < pattern.length(); i++) {
+            budget.spend(2);
             if (pattern.charAt(i) == ']' && i > first) {
                 return i;
             }
-            if (pattern.startsWith("[:", i) && pattern.indexOf(":]", i) > 0) {
-                i = pattern.indexOf(":]", i) + 1;
+            int close = endOfClass(pattern, i);
+            if (close > 0) {
+                i = close + 1;
             } else if (pattern.charAt(i) == '\\') {
                 i++;
             }
         }
         return -1;
+    }
+
+    /** The closing colon of a class such as {@code [:alpha:]} that begins here, or -1. */
+    private static int endOfClass(String pattern, int at) {
+        return pattern.startsWith("[:", at)
+                ? pattern.indexOf(":]", at + 2, Math.min(pattern.length(), at + CLASS_LENGTH_MAX))
+                : -1;
     }
 
     private static boolean isNegation(char c) {
@@ -110,8 +126,8 @@ final class Pattern {
         boolean negated = isNegation(pattern.charAt(from));
         boolean found = false;
         for (int i = negated ? from + 1 : from; i < end; i++) {
-            if (pattern.startsWith("[:", i) && pattern.indexOf(":]", i) < end && pattern.indexOf(":]", i) > 0) {
-                int close = pattern.indexOf(":]", i);
+            int close = endOfClass(pattern, i);
+            if (close > 0 && close < end) {
                 found |= isOfClass(pattern.substring(i + 2, close), c);
                 i = close + 1;
                 continue;

@@ -15,7 +15,8 @@ public final class PodFields {
                 : resource(container, source.path("resourceFieldRef"));
     }
 
-    private static String field(JsonNode pod, String path) {
+    /** The value of a {@code fieldRef}. */
+    public static String field(JsonNode pod, String path) {
         int bracket = path.indexOf("['");
         if (bracket > 0 && path.endsWith("']")) { // metadata.labels['NAME'] and metadata.annotations['NAME']
             return at(pod, path.substring(0, bracket)).path(path.substring(bracket + 2, path.length() - 2))

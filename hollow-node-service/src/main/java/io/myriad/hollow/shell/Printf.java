@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.myriad.hollow.program.Budget;
+
 /** The program {@code printf}. */
 final class Printf {
     private static final Pattern FIELD = Pattern.compile("%([-+ 0#]*)([0-9]{0,4})(?:\\.([0-9]{1,4}))?([sbcdiuxXo%])");
@@ -21,10 +23,13 @@ final class Printf {
             return invocation.fail(Invocation.MISUSED, "usage: printf format [arg ...]");
         }
         String format = unescape(words.getFirst());
+        Budget budget = invocation.budget();
         int used = 1;
         int code = 0;
         do {
             int before = used;
+            long mark = budget.mark();
+            budget.allocate(format.length());
             StringBuilder text = new StringBuilder();
             Matcher field = FIELD.matcher(format);
             int end = 0;
@@ -39,7 +44,9 @@ final class Printf {
                 String word = used < words.size() ? words.get(used) : "";
                 used++;
                 try {
-                    text.append(format(field, type, word));
+                    String formatted = format(field, type, word); // at most 9,999 characters longer than the word
+                    budget.allocate(formatted.length());
+                    text.append(formatted);
                 } catch (NumberFormatException e) {
                     code = invocation.fail(1, word + ": expected numeric value");
                     text.append('0');
@@ -48,8 +55,8 @@ final class Printf {
             if (format.indexOf('%', end) >= 0) {
                 return invocation.unknown(format.substring(end));
             }
-            invocation.sandbox().spend(text.length());
             invocation.print(text + format.substring(end));
+            budget.release(mark);
             if (before == used) {
                 break;
             }

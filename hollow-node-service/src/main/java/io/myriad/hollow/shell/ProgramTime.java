@@ -4,12 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
+import io.myriad.hollow.program.Slot;
+
 /** Time as the programs of a simulated container have it. */
 public interface ProgramTime extends InstantSource {
+    /** Stands for a time that never ends. */
+    Duration FOR_EVER = Duration.ofDays(36_500);
+
     void sleep(Duration duration) throws InterruptedException;
 
-    /** Time that passes as everywhere. */
-    static ProgramTime of(InstantSource clock) {
+    /** Real time, in which other programs use the slot of one that sleeps. */
+    static ProgramTime of(InstantSource clock, Slot slot) {
         return new ProgramTime() {
             @Override
             public Instant instant() {
@@ -18,7 +23,10 @@ public interface ProgramTime extends InstantSource {
 
             @Override
             public void sleep(Duration duration) throws InterruptedException {
-                Thread.sleep(duration);
+                slot.await(() -> {
+                    Thread.sleep(duration);
+                    return duration;
+                });
             }
         };
     }

@@ -42,8 +42,10 @@ final class Programs {
             Map.entry("tar", FilePrograms::tar));
 
     private static final Pattern INTERVAL = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{0,9})?)([smhd]?)|infinity|inf");
+    private static final Pattern ECHO_OPTIONS = Pattern.compile("-[neE]+");
     private static final Map<String, Integer> SECONDS = Map.of("m", 60, "h", 3_600, "d", 86_400);
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+
+    private static final int SLEEP_WORK = 10;
 
     private Programs() {}
 
@@ -56,7 +58,7 @@ final class Programs {
         List<String> words = invocation.arguments();
         boolean newLine = true;
         boolean escapes = false;
-        while (!words.isEmpty() && words.getFirst().matches("-[neE]+")) {
+        while (!words.isEmpty() && ECHO_OPTIONS.matcher(words.getFirst()).matches()) {
             newLine &= !words.getFirst().contains("n");
             escapes |= words.getFirst().contains("e");
             words = words.subList(1, words.size());
@@ -76,18 +78,19 @@ final class Programs {
     /** Prints variables, or runs a program with others. */
     private static int env(Invocation invocation) throws IOException {
         List<String> names = invocation.arguments();
+        Map<String, String> environment = invocation.environment().get();
         if (names.isEmpty()) {
-            StringBuilder lines = new StringBuilder();
-            invocation.environment()
-                    .forEach((name, value) -> lines.append(name).append('=').append(value).append('\n'));
-            return invocation.print(lines.toString());
+            for (Map.Entry<String, String> variable : environment.entrySet()) {
+                invocation.print(variable.getKey() + "=" + variable.getValue() + "\n");
+            }
+            return 0;
         }
         if (invocation.name().endsWith("env") && !invocation.name().endsWith("printenv")) {
             return invocation.unknown(names.getFirst());
         }
         int code = 0;
         for (String name : names) {
-            String value = invocation.environment().get(name);
+            String value = environment.get(name);
             code = value == null ? 1 : code | invocation.print(value + "\n");
         }
         return code;
@@ -110,19 +113,22 @@ final class Programs {
         for (long i = numbers.size() == 1 ? 1 : numbers.getFirst(); step > 0
                 ? i <= numbers.getLast()
                 : i >= numbers.getLast(); i += step) {
-            invocation.sandbox().spend(1);
             invocation.print(i + "\n");
+            if (step > 0 ? i > Long.MAX_VALUE - step : i < Long.MIN_VALUE - step) {
+                break; // overflow
+            }
         }
         return 0;
     }
 
     private static int sleep(Invocation invocation, List<String> arguments) throws IOException, InterruptedException {
+        invocation.budget().spend(SLEEP_WORK);
         Matcher interval = INTERVAL.matcher(arguments.isEmpty() ? "" : arguments.getFirst());
         if (!interval.matches()) {
             return invocation.fail(1, "invalid time interval");
         }
         invocation.sandbox().time.sleep(interval.group(1) == null
-                ? FOR_EVER
+                ? ProgramTime.FOR_EVER
                 : Duration.ofMillis((long) (1_000 * Double.parseDouble(interval.group(1))
                         * SECONDS.getOrDefault(interval.group(2), 1))));
         return 0;

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class Redirections implements AutoCloseable {
     private final OutputStream outBefore;
     private final OutputStream errBefore;
     private final Map<String, Buffer> written = new LinkedHashMap<>();
+    private final List<Buffer> buffers = new ArrayList<>(0);
 
     /** @param stay whether they go on after the command */
     Redirections(Interpreter shell, boolean stay) {
@@ -53,7 +55,7 @@ final class Redirections implements AutoCloseable {
             case DOCUMENT -> read(Sandbox.bytes(target), target);
             case READ -> read(target.equals("/dev/null")
                     ? new byte[0]
-                    : shell.sandbox.read(Invocation.absolute(shell.directory, target)), target);
+                    : shell.sandbox.load(Invocation.absolute(shell.directory, target)), target);
             case DUPLICATE -> target.equals("1") || target.equals("2")
                     ? write(descriptor, target.equals("1") ? shell.out : shell.err)
                     : badDescriptor(target);
@@ -75,6 +77,9 @@ final class Redirections implements AutoCloseable {
         if (content == null) {
             return "cannot open " + name + ": No such file";
         }
+        if (stay) {
+            shell.retain(content.length);
+        }
         shell.in = new ByteArrayInputStream(content);
         return "";
     }
@@ -91,12 +96,11 @@ final class Redirections implements AutoCloseable {
     private String create(int descriptor, String name, boolean appends) throws IOException {
         String path = Invocation.absolute(shell.directory, name);
         byte[] before = appends ? shell.sandbox.files().get(path) : null;
-        Buffer file = new Buffer(shell.sandbox);
+        Buffer file = new Buffer(shell.budget);
+        buffers.add(file);
         file.write(before == null ? new byte[0] : before);
         try {
             shell.sandbox.write(path, file.content());
-        } catch (WorkLimitException e) {
-            throw e;
         } catch (IOException e) {
             return "cannot create " + name + ": " + e.getMessage();
         }
@@ -115,6 +119,7 @@ final class Redirections implements AutoCloseable {
         shell.in = inBefore;
         shell.out = outBefore;
         shell.err = errBefore;
+        buffers.forEach(Buffer::close);
         for (Map.Entry<String, Buffer> file : written.entrySet()) {
             shell.sandbox.write(file.getKey(), file.getValue().content());
         }

@@ -11,40 +11,49 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.program.Budget;
+
 /**
- * What the programs of one run share: the container's files with those that they write themselves, the time, and a limit to
- * their work. Nobody else sees what they write. For one thread.
+ * What the programs of one run share: the container's files with those that they write themselves, the time, and a
+ * budget. Nobody else sees what they write. For one thread.
  */
 final class Sandbox {
     /** The directory that is there and empty in every image. */
     private static final String TEMPORARY = "/tmp/";
     private static final byte[] EMPTY = {};
+    /** As on Linux. */
+    private static final int PATH_LENGTH_MAX = 4_096;
+    /** How deep commands and expansions may be nested, across functions, {@code eval} and other shells. */
+    private static final int DEPTH_MAX = 300;
 
     final ContainerContent container;
     final ProgramTime time;
     final boolean terminal;
-    private final long workMax;
+    final Budget budget;
+    private final Budget.Holding fileMemory;
     private @Nullable SortedMap<String, byte[]> files;
-    private long work;
+    private int depth;
     private boolean lost;
 
-    /**
-     * @param workMax how many characters may be produced; a command counts as a few
-     * @param terminal whether a person types the input
-     */
-    Sandbox(ContainerContent container, ProgramTime time, long workMax, boolean terminal) {
+    /** @param terminal whether a person types the input */
+    Sandbox(ContainerContent container, ProgramTime time, Budget budget, boolean terminal) {
         this.container = container;
         this.time = time;
-        this.workMax = workMax;
+        this.budget = budget;
+        this.fileMemory = budget.hold();
         this.terminal = terminal;
     }
 
-    /** Work is to be done: time is bounded by it, and memory, as all that is kept was produced before. */
-    void spend(long characters) throws WorkLimitException {
-        work += characters;
-        if (work > workMax) {
-            throw new WorkLimitException(workMax);
+    /** Begins something nested, which {@link #leave} ends. */
+    void enter() throws ShellException {
+        if (depth == DEPTH_MAX) {
+            throw new ShellException("commands are nested too deeply");
         }
+        depth++;
+    }
+
+    void leave() {
+        depth--;
     }
 
     /** Something is asked for that simulated containers do not have. */
@@ -59,14 +68,32 @@ final class Sandbox {
         SortedMap<String, byte[]> known = files;
         if (known == null) {
             known = new TreeMap<>(container.files());
+            known.forEach((path, content) -> fileMemory.add(bytes(path, content)));
             known.putIfAbsent(TEMPORARY, EMPTY);
             files = known;
         }
         return known;
     }
 
+    private static long bytes(String path, byte @Nullable [] content) {
+        return content == null ? 0 : Budget.bytes(path.length()) + content.length;
+    }
+
+    private void put(String path, byte[] content) {
+        fileMemory.add(bytes(path, content) - bytes(path, files().get(path)));
+        files().put(path, content);
+    }
+
+    /** As {@link #read}, for a caller that processes or keeps the whole content. */
+    byte @Nullable [] load(String path) {
+        byte[] content = read(path);
+        budget.allocate(content == null ? 0 : content.length);
+        return content;
+    }
+
     /** The content of a file, or null if there is none. */
     byte @Nullable [] read(String path) {
+        budget.spend(path.length());
         byte[] content = path.endsWith("/") ? null : files().get(path);
         if (content == null && !isDirectory(path)) {
             miss(path);
@@ -76,10 +103,22 @@ final class Sandbox {
 
     /** Only of the temporary directory it is known what is not there. */
     private void miss(String path) {
-        lost |= !path.startsWith(TEMPORARY) || container.isMounted(path);
+        lost |= !path.startsWith(TEMPORARY) || isMounted(path);
+    }
+
+    private boolean isMounted(String path) {
+        String directory = path + "/";
+        for (String mount : container.mounts()) {
+            budget.spend(mount.length() + 1L);
+            if (directory.startsWith(ContainerContent.withoutTrailingSlashes(mount) + "/")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isDirectory(String path) {
+        budget.spend(path.length());
         String directory = path.endsWith("/") ? path : path + "/";
         String first = files().tailMap(directory).isEmpty() ? "" : files().tailMap(directory).firstKey();
         return directory.equals("/") || first.startsWith(directory);
@@ -92,41 +131,54 @@ final class Sandbox {
 
     /** @throws IOException if there is no such directory, or it is mounted and cannot be written to here */
     void write(String path, byte[] content) throws IOException {
+        checkLength(path);
         if (path.endsWith("/") || isDirectory(path)) {
-            throw new IOException("Is a directory");
+            throw new ShellException("Is a directory");
         }
         if (!isDirectory(path.substring(0, path.lastIndexOf('/') + 1))) {
             miss(path);
-            throw new IOException("Directory nonexistent");
+            throw new ShellException("Directory nonexistent");
         }
-        lost |= container.isMounted(path); // others may read it
-        spend(content.length);
-        files().put(path, content);
+        lost |= isMounted(path); // others may read it
+        budget.spend(content.length);
+        put(path, content);
     }
 
-    void makeDirectory(String path) {
-        lost |= container.isMounted(path);
-        files().put(path + "/", EMPTY);
+    private static void checkLength(String path) throws IOException {
+        if (path.length() > PATH_LENGTH_MAX) {
+            throw new ShellException("File name too long");
+        }
+    }
+
+    void makeDirectory(String path) throws IOException {
+        checkLength(path);
+        lost |= isMounted(path);
+        put(path + "/", EMPTY);
     }
 
     /** Removes a file, or a directory with all that is in it. */
     void remove(String path) {
-        String directory = path + "/";
         int slash = path.lastIndexOf('/');
-        files().keySet().removeIf(file -> file.equals(path) || file.startsWith(directory));
+        SortedMap<String, byte[]> inside = below(path + "/");
+        inside.forEach((file, content) -> fileMemory.add(-bytes(file, content)));
+        inside.clear();
+        fileMemory.add(-bytes(path, files().remove(path)));
         if (slash > 0) {
-            files().putIfAbsent(path.substring(0, slash + 1), EMPTY); // the directory stays
+            put(path.substring(0, slash + 1), EMPTY); // the directory stays
         }
+    }
+
+    /** All files in a directory and its subdirectories. The path ends with a slash. */
+    SortedMap<String, byte[]> below(String directory) {
+        return files().subMap(directory, directory.substring(0, directory.length() - 1) + (char) ('/' + 1));
     }
 
     /** The names in a directory. */
     TreeSet<String> entries(String path) {
         String directory = path.endsWith("/") ? path : path + "/";
         TreeSet<String> entries = new TreeSet<>();
-        for (String file : files().tailMap(directory).keySet()) {
-            if (!file.startsWith(directory)) {
-                break;
-            }
+        for (String file : below(directory).keySet()) {
+            budget.allocate(file.length());
             entries.add(file.substring(directory.length()).split("/", 2)[0]);
         }
         entries.remove("");
@@ -134,7 +186,7 @@ final class Sandbox {
     }
 
     /** The files whose paths match a pattern, in order. */
-    List<String> match(String directory, String pattern) throws WorkLimitException {
+    List<String> match(String directory, String pattern) {
         List<String> found = List.of(pattern.startsWith("/") ? "/" : "");
         for (String part : pattern.split("/+")) {
             if (!part.isEmpty()) {
@@ -142,6 +194,7 @@ final class Sandbox {
                 for (String parent : found) {
                     String prefix = parent.isEmpty() || parent.endsWith("/") ? parent : parent + "/";
                     for (String entry : matches(Invocation.absolute(directory, parent), part)) {
+                        budget.allocate(prefix.length() + entry.length());
                         next.add(prefix + entry);
                     }
                 }
@@ -152,11 +205,12 @@ final class Sandbox {
     }
 
     /** What matches in one directory; a hidden file only if the pattern begins with its dot. */
-    private List<String> matches(String directory, String pattern) throws WorkLimitException {
+    private List<String> matches(String directory, String pattern) {
+        budget.spend(directory.length() + pattern.length());
         List<String> matches = new ArrayList<>();
         for (String entry : Pattern.isSpecial(pattern) ? entries(directory) : Set.of(Pattern.unquote(pattern))) {
-            spend(entry.length());
-            if ((!entry.startsWith(".") || pattern.startsWith(".")) && Pattern.matches(pattern, entry)
+            budget.spend(directory.length() + entry.length());
+            if ((!entry.startsWith(".") || pattern.startsWith(".")) && Pattern.matches(pattern, entry, budget)
                     && exists(Invocation.absolute(directory, entry))) {
                 matches.add(entry);
             }

@@ -89,9 +89,16 @@ final class ScriptParser {
 
     private Command pipeline() {
         script.skipBlanks();
-        if (script.takeWord("!")) {
-            return new Command.Not(pipeline());
+        int negations = 0;
+        while (script.takeWord("!")) {
+            negations++;
+            script.skipBlanks();
         }
+        Command piped = piped();
+        return negations == 0 ? piped : new Command.Not(negations % 2 == 1 ? piped : new Command.Not(piped));
+    }
+
+    private Command piped() {
         List<Command> commands = new ArrayList<>(List.of(command()));
         script.skipBlanks();
         while (script.peek() == '|' && script.peek(1) != '|') {
@@ -105,6 +112,7 @@ final class ScriptParser {
 
     private Command command() {
         script.enter();
+        script.node(0);
         script.skipBlanks();
         Command command = compound();
         List<Redirection> redirections = new ArrayList<>();
@@ -161,18 +169,21 @@ final class ScriptParser {
         }
     }
 
+    /** Does not recurse, as a script may have any number of {@code elif}. */
     private Command condition() {
-        Command condition = body();
-        expect("then");
-        Command then = body();
-        Command otherwise = new Command.Sequence(List.of());
-        if (script.takeWord("elif")) {
-            return new Command.If(condition, then, condition());
-        } else if (script.takeWord("else")) {
-            otherwise = body();
-        }
+        List<Command> conditions = new ArrayList<>();
+        List<Command> branches = new ArrayList<>();
+        do {
+            conditions.add(body());
+            expect("then");
+            branches.add(body());
+        } while (script.takeWord("elif"));
+        Command chain = script.takeWord("else") ? body() : new Command.Sequence(List.of());
         expect("fi");
-        return new Command.If(condition, then, otherwise);
+        for (int i = conditions.size() - 1; i >= 0; i--) {
+            chain = new Command.If(conditions.get(i), branches.get(i), chain);
+        }
+        return chain;
     }
 
     private Command loopBody() {
@@ -271,20 +282,22 @@ final class ScriptParser {
     private Command function(String name) {
         script.take("(");
         script.skipBlanks();
-        if (!name.matches("[A-Za-z_][A-Za-z0-9_]*") || !script.take(")")) {
+        if (!ScriptText.isName(name) || !script.take(")")) {
             throw script.unexpected();
         }
         script.skipNewLines();
-        return new Command.Function(name, command());
+        long mark = script.budget.mark();
+        script.node(name.length());
+        Command body = command();
+        return new Command.Function(name, body, script.budget.mark() - mark);
     }
 
     private static Command.@Nullable Assignment assignment(Word word) {
-        if (!(word.parts().getFirst() instanceof Word.Part.Text text) || text.quoted()) {
+        if (word.parts().isEmpty() || !(word.parts().getFirst() instanceof Word.Part.Text text) || text.quoted()) {
             return null;
         }
-        ScriptText begin = new ScriptText(text.text());
-        String name = begin.name();
-        if (name.isEmpty() || !begin.take("=")) {
+        String name = text.text().substring(0, Math.max(0, text.text().indexOf('=')));
+        if (!ScriptText.isName(name)) {
             return null;
         }
         List<Word.Part> value = new ArrayList<>(word.parts());

@@ -1,11 +1,18 @@
 package io.myriad.hollow.shell;
 
+import io.myriad.hollow.program.Budget;
+
 /** The text of a script, and how far it has been read. */
 final class ScriptText {
     /** How deep commands and expansions may be nested. */
     private static final int DEPTH_MAX = 50;
     private static final String METACHARACTERS = " \t\n;&|<>()";
 
+    /** The memory of a command, a word or a part of a word, besides its characters. */
+    private static final int NODE_BYTES = 96;
+    private static final int NODE_WORK = 4;
+
+    final Budget budget;
     private final String text;
     private int at;
     private int depth;
@@ -13,18 +20,26 @@ final class ScriptText {
     private int documentsBegin = -1;
     private int documentsEnd = -1;
 
-    ScriptText(String text) {
-        this(text, 0);
+    ScriptText(String text, Budget budget) {
+        this(text, budget, 0);
     }
 
-    private ScriptText(String text, int depth) {
+    private ScriptText(String text, Budget budget, int depth) {
+        budget.allocate(text.length());
+        this.budget = budget;
         this.text = text;
         this.depth = depth;
     }
 
     /** A text inside of this one. */
     ScriptText part(String inner) {
-        return new ScriptText(inner, depth);
+        return new ScriptText(inner, budget, depth);
+    }
+
+    /** Charges a node of the syntax tree that has so many characters. */
+    void node(int characters) {
+        budget.spend(NODE_WORK);
+        budget.occupy(NODE_BYTES + 2L * characters);
     }
 
     /** Begins something nested, which {@link #leave} ends. */
@@ -85,6 +100,12 @@ final class ScriptText {
         return text.substring(start, at);
     }
 
+    /** Whether a text is the name of a variable or a function. */
+    static boolean isName(String text) {
+        return !text.isEmpty() && !Character.isDigit(text.charAt(0))
+                && text.chars().allMatch(c -> isNameCharacter((char) c));
+    }
+
     private static boolean isNameCharacter(char c) {
         return c < 128 && (Character.isLetterOrDigit(c) || c == '_');
     }
@@ -143,8 +164,11 @@ final class ScriptText {
         while (documentsBegin >= 0 && from < text.length()) {
             int end = text.indexOf('\n', from);
             end = end < 0 ? text.length() : end;
+            while (withoutTabs && from < end && text.charAt(from) == '\t') {
+                from++;
+            }
             String line = text.substring(from, end);
-            line = withoutTabs ? line.replaceFirst("^\t+", "") : line;
+            budget.allocate(line.length());
             from = Math.min(end + 1, text.length());
             if (line.equals(endMark)) {
                 documentsEnd = from;

@@ -6,35 +6,40 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 
+import io.myriad.hollow.program.Budget;
+
 /**
  * Runs the programs of a simulated container: a shell, and what it takes to look at the environment and at files. Nothing runs
  * outside of this package. For one thread.
  */
 public final class Shell {
-    /** Enough for a loop that works every second for days. */
-    private static final long WORK_MAX = 100_000_000;
+    /** The work limit of a session: enough for a loop that works every second for days. */
+    public static final long SESSION_WORK_MAX = 100_000_000;
 
-    private final Sandbox sandbox;
     private final Interpreter interpreter;
 
     /** @param terminal whether a person types, who wants a prompt */
-    public Shell(ContainerContent container, ProgramTime time, InputStream in, OutputStream out, OutputStream err,
-            boolean terminal) {
-        this(new Sandbox(container, time, WORK_MAX, terminal), in, out, err);
+    public Shell(ContainerContent container, ProgramTime time, Budget budget, InputStream in, OutputStream out,
+            OutputStream err, boolean terminal) {
+        this(new Sandbox(container, time, budget, terminal), in, out, err);
     }
 
     Shell(Sandbox sandbox, InputStream in, OutputStream out, OutputStream err) {
-        this.sandbox = sandbox;
-        this.interpreter = new Interpreter(sandbox, new Variables(sandbox.container.environment()), in, out, err);
+
+        this.interpreter = new Interpreter(sandbox, new Variables(sandbox.budget, sandbox.container.environment()),
+                in, out, err);
     }
 
-    /** Whether it was asked for something that simulated containers don't have. */
-    boolean isLost() {
-        return sandbox.isLost();
-    }
-
-    /** Runs a program and returns its exit code. */
+    /**
+    * Runs a program and returns its exit code.
+    *
+    * @throws LimitException if the budget is used up
+    */
     public int run(List<String> command) throws IOException, InterruptedException {
-        return interpreter.execute(command, Map.of());
+        try {
+            return interpreter.execute(command, Map.of());
+        } catch (ShellException e) {
+            return interpreter.fail(e.problem());
+        }
     }
 }

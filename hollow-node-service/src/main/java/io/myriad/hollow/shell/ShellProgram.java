@@ -8,6 +8,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.program.Budget;
+
 /** The program {@code sh}: its options, and where its commands come from. */
 final class ShellProgram {
     /** The longest command that is read from the input. */
@@ -16,7 +18,8 @@ final class ShellProgram {
     private ShellProgram() {}
 
     static int run(Invocation invocation) throws IOException, InterruptedException {
-        Interpreter shell = new Interpreter(invocation.sandbox(), new Variables(invocation.environment()),
+        Interpreter shell = new Interpreter(invocation.sandbox(),
+                new Variables(invocation.budget(), invocation.environment().get()),
                 invocation.in(), invocation.out(), invocation.err());
         shell.directory = invocation.directory();
         return shell.toEnd(() -> start(shell, invocation));
@@ -28,7 +31,7 @@ final class ShellProgram {
         while (!words.isEmpty() && words.getFirst().length() > 1 && "-+".indexOf(words.getFirst().charAt(0)) >= 0) {
             String word = words.getFirst();
             boolean named = word.endsWith("o") && words.size() > 1;
-            hasScript |= word.matches("-[a-z]*c[a-z]*");
+            hasScript |= word.contains("c") && word.matches("-[a-z]+");
             // Whether it is a login shell or an interactive one makes no difference here.
             String options = word.startsWith("--") ? "" : word.replaceAll("[cils]", "");
             BuiltIns.options(shell, named ? List.of(options, words.get(1)) : List.of(options));
@@ -43,15 +46,15 @@ final class ShellProgram {
         if (hasScript) {
             shell.name = words.size() > 1 ? words.get(1) : shell.name;
             shell.arguments = words.subList(Math.min(2, words.size()), words.size());
-            return shell.run(new ScriptText(words.getFirst()));
+            return shell.run(words.getFirst());
         }
-        byte[] script = invocation.sandbox().read(invocation.absolute(words.getFirst()));
+        byte[] script = invocation.sandbox().load(invocation.absolute(words.getFirst()));
         if (script == null) {
             return invocation.fail(Invocation.MISUSED, "cannot open " + words.getFirst() + ": No such file");
         }
         shell.name = words.getFirst();
         shell.arguments = words.subList(1, words.size());
-        return shell.run(new ScriptText(new String(script, StandardCharsets.UTF_8)));
+        return shell.run(new String(script, StandardCharsets.UTF_8));
     }
 
     /** Runs what is read from the input, line by line. */
@@ -59,16 +62,19 @@ final class ShellProgram {
         boolean asks = invocation.sandbox().terminal;
         String begun = "";
         int status = 0;
+        long mark = shell.budget.mark();
         while (true) {
+            shell.budget.release(mark);
+            shell.budget.occupy(Budget.bytes(begun.length()));
             if (asks) {
                 invocation.print(begun.isEmpty() ? shell.directory + " # " : "> ");
             }
             String line = line(invocation.in());
             if (line == null) {
-                return begun.isEmpty() ? status : shell.run(new ScriptText(begun));
+                return begun.isEmpty() ? status : shell.run(begun);
             }
             try {
-                status = shell.run(new ScriptText(begun + line));
+                status = shell.run(begun + line);
                 begun = "";
             } catch (SyntaxException e) {
                 begun = e.isIncomplete() ? begun + line : "";
@@ -92,7 +98,7 @@ final class ShellProgram {
                 break;
             }
             if (line.size() == COMMAND_BYTES_MAX) {
-                throw new IOException("line too long");
+                throw new ShellException("line too long");
             }
         }
         return line.size() == 0 ? null : line.toString(StandardCharsets.UTF_8);

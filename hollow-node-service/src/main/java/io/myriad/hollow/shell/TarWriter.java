@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /** Writes an archive in the format ustar. */
 final class TarWriter {
-    private static final int BLOCK_BYTES = 512;
+    static final int BLOCK_BYTES = 512;
     private static final int NAME_BYTES = 100;
     private static final int PREFIX_BYTES = 155;
 
@@ -25,11 +25,13 @@ final class TarWriter {
      *
      * @throws IOException also when the path is too long for the format
      */
-    void add(String path, byte[] content) throws IOException {
+    void add(String name, byte[] content) throws IOException {
+        // One character for each byte, because the limits are in bytes.
+        String path = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         byte[] header = new byte[BLOCK_BYTES];
         int split = path.length() <= NAME_BYTES ? -1 : path.indexOf('/', path.length() - NAME_BYTES - 1);
         if (path.length() > NAME_BYTES && (split < 0 || split > PREFIX_BYTES)) {
-            throw new IOException(path + ": file name is too long");
+            throw new ShellException(name + ": file name is too long");
         }
         put(header, 0, path.substring(split + 1));
         put(header, 100, path.endsWith("/") ? "0000755" : "0000644");
@@ -52,7 +54,7 @@ final class TarWriter {
     }
 
     private static void put(byte[] header, int offset, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 

@@ -7,30 +7,45 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-/** A shell's variables. */
-final class Variables {
-    private final Map<String, String> values;
-    private final Set<String> exported;
-    private final Set<String> constants;
+import io.myriad.hollow.program.Budget;
+
+/** A shell's variables. Their memory is charged to the budget until they are closed. */
+final class Variables implements AutoCloseable {
+    private final Budget budget;
+    private final Budget.Holding memory;
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final Set<String> exported = new HashSet<>();
+    private final Set<String> constants = new HashSet<>();
 
     /** @param environment its variables are passed on to programs */
-    Variables(Map<String, String> environment) {
-        this(new LinkedHashMap<>(environment), new HashSet<>(environment.keySet()), new HashSet<>());
-    }
-
-    private Variables(Map<String, String> values, Set<String> exported, Set<String> constants) {
-        this.values = values;
-        this.exported = exported;
-        this.constants = constants;
+    Variables(Budget budget, Map<String, String> environment) {
+        this.budget = budget;
+        this.memory = budget.hold();
+        budget.spend(environment.size());
+        environment.forEach((name, value) -> memory.add(bytes(name, value) + Budget.bytes(name.length())));
+        values.putAll(environment);
+        exported.addAll(environment.keySet());
     }
 
     Variables copy() {
-        return new Variables(new LinkedHashMap<>(values), new HashSet<>(exported), new HashSet<>(constants));
+        Variables copy = new Variables(budget, Map.of());
+        budget.spend(values.size() + exported.size() + constants.size());
+        copy.memory.add(memory.bytes());
+        copy.values.putAll(values);
+        copy.exported.addAll(exported);
+        copy.constants.addAll(constants);
+        return copy;
+    }
+
+    /** The memory of a variable; none if it is not set. */
+    static long bytes(String name, @Nullable String value) {
+        return value == null ? 0 : Budget.bytes(name.length()) + Budget.bytes(value.length());
     }
 
     /** The value, or null if it is not set. */
     @Nullable
     String get(String name) {
+        budget.spend(name.length());
         return values.get(name);
     }
 
@@ -39,20 +54,29 @@ final class Variables {
         if (constants.contains(name)) {
             throw new ShellException(name + ": is read only");
         }
-        if (value == null) {
-            values.remove(name);
-            exported.remove(name);
-        } else {
+        memory.add(bytes(name, value) - bytes(name, get(name)));
+        if (value != null) {
             values.put(name, value);
+            return;
+        }
+        values.remove(name);
+        if (exported.remove(name)) {
+            memory.add(-Budget.bytes(name.length()));
         }
     }
 
     void export(String name) {
-        exported.add(name);
+        mark(exported, name);
     }
 
     void fix(String name) {
-        constants.add(name);
+        mark(constants, name);
+    }
+
+    private void mark(Set<String> marked, String name) {
+        if (marked.add(name)) {
+            memory.add(Budget.bytes(name.length()));
+        }
     }
 
     Map<String, String> all() {
@@ -61,8 +85,14 @@ final class Variables {
 
     /** What programs get. */
     Map<String, String> environment() {
+        budget.spend(values.size());
         Map<String, String> environment = new LinkedHashMap<>(values);
         environment.keySet().retainAll(exported);
         return environment;
+    }
+
+    @Override
+    public void close() {
+        memory.close();
     }
 }

@@ -60,6 +60,7 @@ final class WordParser {
     }
 
     private Word end() {
+        script.node(0);
         endText();
         return new Word(List.copyOf(parts));
     }
@@ -119,6 +120,7 @@ final class WordParser {
 
     private void endText() {
         if (!text.isEmpty()) {
+            script.node(text.length());
             parts.add(new Part.Text(text.toString(), textQuoted));
             text.setLength(0);
         }
@@ -126,6 +128,11 @@ final class WordParser {
 
     private void add(Part part) {
         endText();
+        script.node(switch (part) {
+            case Part.Text literal -> literal.text().length();
+            case Part.Variable variable -> variable.name().length();
+            default -> 0;
+        });
         parts.add(part);
     }
 

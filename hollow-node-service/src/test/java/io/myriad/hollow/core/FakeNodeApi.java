@@ -2,7 +2,11 @@ package io.myriad.hollow.core;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -20,35 +24,39 @@ final class FakeNodeApi implements NodeApi {
     final List<ObjectNode> podPatches = new ArrayList<>();
     final List<ObjectNode> bodies = new ArrayList<>();
     final List<ObjectNode> leases = new ArrayList<>();
+    /** Commands that wait to be run. */
+    final Map<PodCommands, Future<?>> commands = new LinkedHashMap<>();
+    /** The next call or event that begins with this text throws an error. */
+    String failing = "";
     private static final ObjectType LEASE = Schema.builtin().type("io.k8s.api.coordination.v1.Lease");
 
     @Override
     public void register(int node, String name, ObjectNode body) {
-        calls.add("register " + name);
+        call("register " + name);
         bodies.add(body);
     }
 
     @Override
     public void watchNodes(ToIntFunction<String> numbers) {
-        calls.add("watch nodes");
+        call("watch nodes");
     }
 
     @Override
     public void patchNode(int node, String name, ObjectNode patch) {
-        calls.add("status " + name);
+        call("status " + name);
         bodies.add(patch);
     }
 
     @Override
     public void createLease(int node, byte[] lease) {
         ObjectNode created = JsonReader.read(lease, LEASE).object();
-        calls.add("create lease " + created.path("metadata").path("name").asString());
+        call("create lease " + created.path("metadata").path("name").asString());
         leases.add(created);
     }
 
     @Override
     public void renewLease(int node, String name, byte[] lease) {
-        calls.add("renew lease " + name);
+        call("renew lease " + name);
         leases.add(ProtobufReader.read(lease, 0, lease.length, LEASE));
     }
 
@@ -61,39 +69,58 @@ final class FakeNodeApi implements NodeApi {
 
     @Override
     public void readLease(int node, String name) {
-        calls.add("read lease " + name);
+        call("read lease " + name);
     }
 
     @Override
     public void watchPods(int node, String name) {
-        calls.add("watch " + name);
+        call("watch " + name);
     }
 
     @Override
     public void patchPod(int node, PodView pod, ObjectNode patch) {
-        calls.add("pod " + pod.name() + " " + patch.path("status").path("phase").asString(""));
+        call("pod " + pod.name() + " " + patch.path("status").path("phase").asString(""));
         podPatches.add(patch);
     }
 
     @Override
     public void deletePod(int node, PodView pod) {
-        calls.add("delete " + pod.name());
+        call("delete " + pod.name());
     }
 
     @Override
     public void podEvent(String node, PodView pod, String field, EventType type, String reason, String message) {
         String container = field.isEmpty() ? "" : "/" + field.substring(field.indexOf('{') + 1, field.length() - 1);
+        failIfWanted("event " + reason);
         events.add(pod.name() + container + " " + reason + ": " + message);
     }
 
     @Override
     public void readObject(int node, ObjectName object) {
-        calls.add("read " + object.kind() + " " + object.namespace() + "/" + object.name());
+        call("read " + object.kind() + " " + object.namespace() + "/" + object.name());
     }
 
     @Override
     public void nodeEvent(String node, String uid, String reason, String message) {
         events.add(node + " " + reason + ": " + message);
+    }
+
+    @Override
+    public Future<?> runCommands(int node, String namespace, PodCommands wanted) {
+        failIfWanted("run commands");
+        return commands.computeIfAbsent(wanted, added -> new CompletableFuture<>());
+    }
+
+    private void call(String call) {
+        failIfWanted(call);
+        calls.add(call);
+    }
+
+    private void failIfWanted(String call) {
+        if (!failing.isEmpty() && call.startsWith(failing)) {
+            failing = "";
+            throw new StackOverflowError("on purpose");
+        }
     }
 
     /** What was called since the last time this was asked. */

@@ -44,7 +44,10 @@ class PodViewReaderTest {
                 {'metadata':{'name':'%s','namespace':'ns'},'spec':{'restartPolicy':'Never','containers':[
                   {'name':'c','image':'busybox','command':['sh','-c','exit $CODE'],'env':[
                     {'name':'CODE','valueFrom':{'fieldRef':{'fieldPath':'metadata.name'}}}]}]}}""";
-        assertThat(read(pod.formatted("3")).spec().behavior().exitCode()).isEqualTo(3);
-        assertThat(read(pod.formatted("4")).spec().behavior().exitCode()).isEqualTo(4);
+        PodCommands three = read(pod.formatted("3")).commands();
+        PodCommands four = read(pod.formatted("4")).commands();
+        assertThat(three.key()).isNotEqualTo(four.key());
+        assertThat(three.run(() -> {}).all().getFirst().exitCode()).isEqualTo(3);
+        assertThat(four.run(() -> {}).all().getFirst().exitCode()).isEqualTo(4);
     }
 }

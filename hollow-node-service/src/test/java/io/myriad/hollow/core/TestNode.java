@@ -20,6 +20,8 @@ final class TestNode {
     private long now;
     /** How far the wall clock is ahead. */
     long clockError;
+    /** Commands are not run while the executor is busy. */
+    boolean executorIsBusy;
     private @Nullable PodView seen;
 
     TestNode() {
@@ -43,6 +45,11 @@ final class TestNode {
     void pass(long millis) {
         for (long until = now + millis; now < until; now += 10) {
             loop.step(now);
+            if (!executorIsBusy && !api.commands.isEmpty()) {
+                List<PodCommands> waiting = List.copyOf(api.commands.keySet());
+                api.commands.clear();
+                waiting.forEach(one -> tell(new NodeInput.CommandsRun(0, one.key(), one.run(() -> {}), "")));
+            }
             for (String call : api.take()) {
                 String[] words = call.split(" ", -1);
                 if (words[0].equals("pod") || words[0].equals("delete")) {

@@ -4,10 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.hollow.program.ProgramExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,7 +95,7 @@ class ContainerLogTest {
     void saysWhatThePodIsToldToSay() {
         JsonNode pod = pod("{'myriad.io/log': 'one\\ntwo'}", "['echo', 'three']");
 
-        assertThat(read(ContainerLog.of(ShellTest.OBJECTS, pod, "c", RUNNING), START.plusSeconds(60), Map.of()))
+        assertThat(read(log(pod), START.plusSeconds(60), Map.of()))
                 .isEqualTo("one\ntwo\n");
     }
 
@@ -104,7 +107,7 @@ class ContainerLogTest {
     }
 
     private static String log(String command, int seconds, Map<String, String> options) {
-        return read(ContainerLog.of(ShellTest.OBJECTS, pod("{}", command), "c", RUNNING), START.plusSeconds(seconds),
+        return read(log(pod("{}", command)), START.plusSeconds(seconds),
                 options);
     }
 
@@ -123,6 +126,12 @@ class ContainerLogTest {
         for (String command : List.of("['perl']", "['sh', '-c', 'echo a; perl']", "['sh', '-c', 'echo a | sort']",
                 "['sleep', '9']", "[]")) {
             assertThat(log(command, 0, Map.of())).as(command).isEqualTo("container c started\n");
+        }
+    }
+
+    private static ContainerLog log(JsonNode pod) {
+        try (ProgramExecutor programs = new ProgramExecutor()) {
+            return new ContainerLogs(ShellTest.OBJECTS, programs).of(CompletableFuture::join, pod, "c", RUNNING);
         }
     }
 }

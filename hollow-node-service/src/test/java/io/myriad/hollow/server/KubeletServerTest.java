@@ -1,17 +1,20 @@
 package io.myriad.hollow.server;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
@@ -109,6 +113,59 @@ class KubeletServerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"/containerLogs/default/web/c", "/exec/default/web/c?command=ls&output=1",
+            "/attach/default/web/c?output=1", "/portForward/default/web", "/podProxy/default/web/80/"})
+    void knowsOnlyThePodsOfTheNodeThatWasAuthorized(String target) throws Exception {
+        HttpResponse<String> answer = kubelets.client.send(
+                kubelets.request(target).header("Myriad-Node", "node-0").build(), HttpResponse.BodyHandlers.ofString());
+
+        assertThat(answer.statusCode()).isEqualTo(404);
+        assertThat(answer.body()).isEqualTo("pod \"web\" does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"get node-1/proxy,node-1,/containerLogs/default/web/c,200",
+            "get node-1/proxy,,/containerLogs/default/web/c,200", "get node-0/proxy,,/containerLogs/default/web/c,403",
+            "get node-0/proxy,,/containerLogs/default/none/c,403",
+            "get node-0/proxy,node-1,/containerLogs/default/web/c,403", "get node-1/pods,node-1,/pods,200",
+            "get node-1/proxy,node-1,/runningpods/,200", "get node-1/pods,node-1,/containerLogs/default/web/c,403",
+            "get node-1/stats,node-1,/stats/summary,200", "get node-1/proxy,node-1,/stats/summary,403",
+            "get node-1/stats,node-0,/stats/summary,403", "get node-1/metrics,node-1,/metrics,200",
+            "get node-1/metrics,node-1,/metrics/resource,200", "get /metrics,,/metrics,200",
+            "get /metrics,node-1,/metrics/resource,403", "get node-1/proxy,node-1,/metrics,403",
+            "get node-1/healthz,node-1,/healthz,200", "get node-1/proxy,node-1,/healthz/ping,200",
+            "other,node-1,/healthz,403", ",,/healthz,401", ",,/livez,200"})
+    void authorizesForOneNodeAndSubresource(@Nullable String user, @Nullable String node, String target, int code)
+            throws Exception {
+        HttpRequest.Builder request = kubelets.request(target);
+        if (node != null) {
+            request.header("Myriad-Node", node);
+        }
+        try (HttpClient client = TestKubelets.client(kubelets.tls(user == null ? null : kubelets.user(user)))) {
+            assertThat(client.send(request.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(code);
+        }
+    }
+
+    @Test
+    void anErrorEndsOnlyTheRequestOrTheFollowerThatMeetsIt() throws Exception {
+        String target = "/containerLogs/default/web/c?follow=true";
+        try (InputStream first = kubelets.client
+                .send(kubelets.request(target).build(), HttpResponse.BodyHandlers.ofInputStream()).body()) {
+            kubelets.onClock = () -> {
+                throw new StackOverflowError("on purpose");
+            };
+            assertThat(kubelets.get("/containerLogs/default/web/c").statusCode()).isEqualTo(500);
+            assertThatThrownBy(first::readAllBytes).isInstanceOf(IOException.class);
+        } finally {
+            kubelets.onClock = () -> {};
+        }
+        try (InputStream second = kubelets.client
+                .send(kubelets.request(target).build(), HttpResponse.BodyHandlers.ofInputStream()).body()) {
+            assertThat(second.readNBytes(19)).asString(StandardCharsets.UTF_8).isEqualTo("container c started");
+        }
+    }
+
     @Test
     void asksWhoTheClientIs() throws Exception {
         for (String user : new String[]{"", "other"}) {
@@ -116,7 +173,7 @@ class KubeletServerTest {
                     .client(kubelets.tls(user.isEmpty() ? null : kubelets.user(user)))) {
                 assertThat(stranger.send(kubelets.request("/containerLogs/default/web/c").build(),
                         HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(user.isEmpty() ? 401 : 403);
-                assertThat(stranger.send(kubelets.request("/healthz").build(), HttpResponse.BodyHandlers.ofString())
+                assertThat(stranger.send(kubelets.request("/readyz").build(), HttpResponse.BodyHandlers.ofString())
                         .body()).isEqualTo("ok");
             }
         }

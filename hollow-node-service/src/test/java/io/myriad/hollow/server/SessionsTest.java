@@ -2,11 +2,13 @@ package io.myriad.hollow.server;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,11 +75,12 @@ class SessionsTest {
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         kubelets = new TestKubelets(directory);
-        kubelets.put("""
-                {"metadata": {"name": "web", "namespace": "default"},
-                 "spec": {"nodeName": "node-1", "containers": [{"name": "c"}]},
-                 "status": {"containerStatuses": [{"name": "c", "state": {"running": {"startedAt": "%s"}}}]}}"""
-                .formatted(kubelets.now.minusSeconds(1)));
+        kubelets.put(
+                """
+                        {"metadata": {"name": "web", "namespace": "default"},
+                         "spec": {"nodeName": "node-1", "containers": [{"name": "c", "envFrom": [{"configMapRef": {"name": "none"}}]}]},
+                         "status": {"containerStatuses": [{"name": "c", "state": {"running": {"startedAt": "%s"}}}]}}"""
+                        .formatted(kubelets.now.minusSeconds(1)));
     }
 
     @AfterAll
@@ -114,6 +121,53 @@ class SessionsTest {
         listener.closed.get(20, TimeUnit.SECONDS);
         assertThat(listener.text(CommandStream.STDOUT)).isEqualTo("text");
         assertThat(listener.text(CommandStream.ERROR)).isEqualTo("{\"metadata\":{},\"status\":\"Success\"}");
+    }
+
+    private Listener run(String script) throws Exception {
+        Listener listener = new Listener();
+        open(shell(script), listener);
+        assertThat(listener.closed.get(20, TimeUnit.SECONDS)).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        return listener;
+    }
+
+    private static String shell(String script) {
+        return "/exec/default/web/c?input=1&output=1&command=sh&command=-c&command="
+                + URLEncoder.encode(script, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aCommandThatReachesALimitEndsWithTheReason() throws Exception {
+        assertThat(run("x=a; while :; do x=$x$x; done").text(CommandStream.ERROR))
+                .contains("\"Failure\"", "stopped the command: exceeded the memory");
+    }
+
+    @Test
+    void anErrorEndsOnlyItsSession() throws Exception {
+        kubelets.onConfigMap = () -> {
+            throw new StackOverflowError("on purpose");
+        };
+        try {
+            assertThat(run("true").text(CommandStream.ERROR)).contains("\"Failure\"", "on purpose");
+        } finally {
+            kubelets.onConfigMap = () -> {};
+        }
+        assertThat(run("echo on").text(CommandStream.STDOUT)).isEqualTo("on\n");
+    }
+
+    /** The last command does not read its input, so the server stops reading and does not see the connection end. */
+    @ParameterizedTest
+    @CsvSource({"while :; do :; done,0", "sleep 900,0", "sleep 900,200000"})
+    void aCommandRunsBesideOthersAndEndsWhenItsClientLeaves(String script, int inputBytes) throws Exception {
+        CompletableFuture<Thread> program = new CompletableFuture<>();
+        kubelets.onConfigMap = () -> program.complete(Thread.currentThread());
+        WebSocket client = open(shell(script), new Listener());
+        Thread thread = program.get(20, TimeUnit.SECONDS);
+        client.sendBinary(message(0, "a".repeat(inputBytes)), true).get(20, TimeUnit.SECONDS);
+        assertThat(run("echo on").text(CommandStream.STDOUT)).isEqualTo("on\n");
+
+        client.abort();
+        Await.until("the command has ended", () -> Arrays.stream(thread.getStackTrace())
+                .noneMatch(frame -> frame.getClassName().equals(CommandSession.class.getName())));
     }
 
     @Test

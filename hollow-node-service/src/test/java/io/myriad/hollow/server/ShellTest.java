@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.ProgramTime;
 import io.myriad.hollow.shell.Shell;
 
@@ -67,8 +68,9 @@ class ShellTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private int run(String input, String... command) throws Exception {
-        ContainerView container = new ContainerView(OBJECTS, POD, POD.path("spec").path("containers").get(0));
-        return new Shell(container, ProgramTime.of(() -> NOW),
+        Budget budget = new Budget(Shell.SESSION_WORK_MAX);
+        ContainerView container = new ContainerView(OBJECTS, POD, POD.path("spec").path("containers").get(0), budget);
+        return new Shell(container, ProgramTime.of(() -> NOW, new OwnSlot()), budget,
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), out,
                 err, false).run(List.of(command));
     }

@@ -20,6 +20,7 @@ import javax.net.ssl.TrustManager;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,12 +33,18 @@ import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.Serving;
+import io.myriad.hollow.program.ProgramExecutor;
 
 /** A server with pods that tests make, and its client. */
 final class TestKubelets implements PodReader, AutoCloseable {
     private final CertificateAuthority authority = CertificateAuthority.create("test", Clock.systemUTC());
     private final Map<String, ObjectNode> objects = new ConcurrentHashMap<>();
     volatile Instant now = Instant.parse("2026-01-02T03:04:05Z");
+    final ProgramExecutor programs = new ProgramExecutor();
+    final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    /** Runs whenever the server reads the clock, or a ConfigMap. */
+    volatile Runnable onClock = () -> {};
+    volatile Runnable onConfigMap = () -> {};
     final KubeletServer server;
     final SSLContext tls;
     final HttpClient client;
@@ -50,14 +57,28 @@ final class TestKubelets implements PodReader, AutoCloseable {
         Files.writeString(authorities, authority.credential().certificatePem());
         ClientAuthorizer authorizer = new ClientAuthorizer((resource, review) -> {
             ObjectNode answer = JsonNodeFactory.instance.objectNode();
-            answer.putObject("status").put("allowed", review.path("spec").path("user").asString().equals("apiserver"));
+            answer.putObject("status").put("allowed", isAllowed(review.path("spec")));
             return answer;
         }, System::nanoTime);
         server = KubeletServer.start(new Serving("127.0.0.1", 0, certificate, key, authorities),
                 new ComponentPages(Map.of(), () -> "a 1\n", authorizer), authorizer, this,
-                node -> node.startsWith("node-"), () -> now, new SimpleMeterRegistry());
+                node -> node.startsWith("node-"), programs, () -> {
+                    onClock.run();
+                    return now;
+                }, registry);
         tls = tls(authority.issueClient("apiserver", List.of()));
         client = client(tls);
+    }
+
+    /** The user {@code apiserver} may use all nodes. Other users are named for the one thing that they may do. */
+    private static boolean isAllowed(JsonNode review) {
+        JsonNode node = review.path("resourceAttributes");
+        String user = review.path("user").asString();
+        if (node.isMissingNode()) {
+            return user.equals("get " + review.path("nonResourceAttributes").path("path").asString());
+        }
+        return user.equals("apiserver") || user.equals(node.path("verb").asString() + " "
+                + node.path("name").asString("") + "/" + node.path("subresource").asString());
     }
 
     SSLContext tls(@Nullable Credential user) throws GeneralSecurityException {
@@ -105,6 +126,7 @@ final class TestKubelets implements PodReader, AutoCloseable {
 
     @Override
     public @Nullable ObjectNode configMap(String namespace, String name) {
+        onConfigMap.run();
         return objects.get("ConfigMap/" + name);
     }
 
@@ -117,5 +139,6 @@ final class TestKubelets implements PodReader, AutoCloseable {
     public void close() {
         client.close();
         server.close();
+        programs.close();
     }
 }

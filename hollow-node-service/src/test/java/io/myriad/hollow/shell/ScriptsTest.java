@@ -20,6 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.LimitException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -76,15 +79,15 @@ class ScriptsTest {
     void comesToAnEnd(String script) throws Exception {
         try {
             shell(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()).run(List.of("sh", "-c", script));
-        } catch (WorkLimitException e) {
-            assertThat(e).hasMessageContaining("more work");
+        } catch (LimitException e) {
+            assertThat(e).hasMessageContaining("limit");
         }
     }
 
     @Test
     void aLoopOfSleepsTakesNoTime() throws Exception {
         Clock clock = new Clock();
-        Sandbox sandbox = new Sandbox(new EmptyContainer(), clock, 1_000_000, false);
+        Sandbox sandbox = new Sandbox(new EmptyContainer(), clock, new Budget(1_000_000), false);
         new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
                 OutputStream.nullOutputStream()).run(List.of("sh", "-c", "for i in 1 2 3; do sleep 20; done"));
         assertThat(clock.now).isEqualTo(Instant.EPOCH.plusSeconds(60));
@@ -96,18 +99,18 @@ class ScriptsTest {
             "sleep 5 &", "echo $RANDOM", "[[ a = a && b = b ]]", "diff <(echo a) b", "command -v curl",
             "echo ${x/a/b}"})
     void saysThatItDependsOnWhatItDoesNotHave(String script) throws Exception {
-        Sandbox sandbox = new Sandbox(new EmptyContainer(), new Clock(), 1_000_000, false);
+        Sandbox sandbox = new Sandbox(new EmptyContainer(), new Clock(), new Budget(1_000_000), false);
         new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
                 OutputStream.nullOutputStream()).run(List.of("sh", "-c", script));
         assertThat(sandbox.isLost()).isTrue();
     }
 
     private static Shell shell(OutputStream out, OutputStream err) {
-        return new Shell(new Sandbox(new EmptyContainer(), new Clock(), 1_000_000, false),
+        return new Shell(new Sandbox(new EmptyContainer(), new Clock(), new Budget(1_000_000), false),
                 InputStream.nullInputStream(), out, err);
     }
 
-    private static final class Clock implements ProgramTime {
+    static final class Clock implements ProgramTime {
         private Instant now = Instant.EPOCH;
 
         @Override
@@ -121,7 +124,7 @@ class ScriptsTest {
         }
     }
 
-    private static final class EmptyContainer implements ContainerContent {
+    static final class EmptyContainer implements ContainerContent {
         @Override
         public String hostname() {
             return "host";
@@ -143,8 +146,8 @@ class ScriptsTest {
         }
 
         @Override
-        public boolean isMounted(String path) {
-            return false;
+        public List<String> mounts() {
+            return List.of();
         }
     }
 }

@@ -1,0 +1,51 @@
+package io.myriad.hollow.core;
+
+import org.jspecify.annotations.Nullable;
+
+/** What a kubelet knows of the commands of one pod. Used by the thread of {@link NodeLoop}. */
+final class PodCommandState {
+    private final PodWorker worker;
+    private @Nullable CommandEnds ends;
+    /** The key of the commands whose result is awaited, or empty. */
+    private String awaited = "";
+
+    PodCommandState(PodWorker worker) {
+        this.worker = worker;
+    }
+
+    boolean isPending() { return !awaited.isEmpty(); }
+
+    /** The pod with what its commands do. They are requested when they first matter, and never hold the pod back. */
+    PodView complete(PodView pod) {
+        PodCommands commands = pod.commands();
+        if (commands == null || pod.spec().behavior().overridesCommands()) {
+            return pod;
+        }
+        if (ends == null && !isPending() && !pod.terminating() && !pod.hasEnded()) {
+            CommandEnds known = worker.kubelet().context.commands().request(worker, commands);
+            if (known == null) {
+                awaited = commands.key();
+            } else {
+                learn(known);
+            }
+        }
+        return pod.with(ends == null ? CommandEnds.undecided(pod.spec()) : ends.complete(pod.spec()));
+    }
+
+    void learn(CommandEnds result) {
+        awaited = "";
+        ends = result;
+        for (CommandEnds.End end : result.all()) {
+            if (!end.problem().isEmpty()) {
+                worker.kubelet().events.startFailed(worker.pod(), end.container(), end.problem());
+            }
+        }
+    }
+
+    void cancel() {
+        if (isPending()) {
+            worker.kubelet().context.commands().cancel(worker, awaited);
+            awaited = "";
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.myriad.hollow.program;
+
+import java.util.function.LongPredicate;
+
+import io.myriad.hollow.program.LimitException.Limit;
+
+/**
+ * The work and memory that one run of a user's program may use. The program charges its budget before it does the work, and
+ * gets a {@link LimitException} if that would exceed a limit. A unit of work is about one character processed. For one
+ * thread.
+ *
+ * <p>Memory is either temporary, which is charged with {@link #allocate} and freed like a stack with {@link #mark} and
+ * {@link #release}, or retained in a {@link Holding}.
+ */
+public final class Budget {
+    /** The memory of one run, temporary and retained. */
+    public static final long MEMORY_BYTES_MAX = 32 << 20;
+    /** Work between two checkpoints. */
+    private static final int CHECKPOINT_WORK = 4_096;
+    private static final int MEMORY_STEP_BYTES = 32 << 10;
+    private static final int VALUE_OVERHEAD_BYTES = 48;
+
+    private final long workMax;
+    private final Runnable checkpoint;
+    private final LongPredicate reserve;
+    private long work;
+    private long nextCheckpoint;
+    private long temporary;
+    private long retained;
+    private long reserved;
+
+    /**
+     * @param checkpoint runs at short intervals; may pause the program, or end it with an exception
+     * @param reserve asked for each number of further bytes that the program needs
+     */
+    public Budget(long workMax, Runnable checkpoint, LongPredicate reserve) {
+        this.workMax = workMax;
+        this.checkpoint = checkpoint;
+        this.reserve = reserve;
+    }
+
+    /** A budget for a program that is never paused and shares no memory limit with others. */
+    public Budget(long workMax) {
+        this(workMax, () -> {}, bytes -> true);
+    }
+
+    /** The memory of a value with so many characters. */
+    public static long bytes(long characters) {
+        return 2 * characters + VALUE_OVERHEAD_BYTES;
+    }
+
+    /** Charges work. */
+    public void spend(long units) {
+        work += units;
+        if (work > nextCheckpoint) {
+            if (work > workMax) {
+                throw new LimitException(Limit.WORK, "exceeded the work limit of " + workMax + " steps");
+            }
+            checkpoint.run();
+            nextCheckpoint = Math.min(workMax, work + CHECKPOINT_WORK);
+        }
+    }
+
+    /** The work charged so far. */
+    public long spent() {
+        return work;
+    }
+
+    /** Charges the work and the temporary memory of a new value with so many characters. */
+    public void allocate(long characters) {
+        spend(characters + 1);
+        occupy(bytes(characters));
+    }
+
+    /** Charges temporary memory only. */
+    public void occupy(long bytes) {
+        require(bytes);
+        temporary += bytes;
+    }
+
+    /** The temporary memory in use, to be passed to {@link #release}. */
+    public long mark() {
+        return temporary;
+    }
+
+    /** Frees the temporary memory that was charged since a mark. */
+    public void release(long mark) {
+        temporary = mark;
+    }
+
+    /** Opens an account for memory that is retained until it is closed. */
+    public Holding hold() {
+        return new Holding();
+    }
+
+    private void require(long bytes) {
+        long needed = temporary + retained + bytes;
+        if (needed <= reserved) {
+            return;
+        }
+        if (needed > MEMORY_BYTES_MAX) {
+            throw new LimitException(Limit.MEMORY, "exceeded the memory limit of " + (MEMORY_BYTES_MAX >> 20) + " MiB");
+        }
+        long more = Math.ceilDiv(needed - reserved, MEMORY_STEP_BYTES) * MEMORY_STEP_BYTES;
+        if (!reserve.test(more)) {
+            throw new LimitException(Limit.MEMORY, "exceeded the memory that the commands of its namespace share");
+        }
+        reserved += more;
+    }
+
+    /** Retained memory. */
+    public final class Holding implements AutoCloseable {
+        private long held;
+
+        private Holding() {}
+
+        /** Charges bytes, or frees them if negative. */
+        public void add(long bytes) {
+            require(bytes);
+            held += bytes;
+            retained += bytes;
+        }
+
+        /** The bytes that are charged. */
+        public long bytes() {
+            return held;
+        }
+
+        @Override
+        public void close() {
+            retained -= held;
+            held = 0;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.myriad.hollow.program;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The memory that all sessions and followed logs share. Each has a small allowance of its own and no namespace can take the
+ * whole pool, so ordinary commands work whatever other users do. Thread-safe.
+ */
+public final class MemoryPool {
+    /** What an account may use even if the pool is exhausted. */
+    static final long ALLOWANCE_BYTES = 128 << 10;
+    private static final double NAMESPACE_SHARE = 0.75;
+
+    private final long capacity;
+    private final Map<String, Long> byNamespace = new HashMap<>();
+    private long used;
+
+    /** A pool of so many bytes. */
+    public MemoryPool(long capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Opens an account for one session or log. */
+    public Account open(String namespace) {
+        return new Account(namespace);
+    }
+
+    private synchronized boolean change(String namespace, long bytes) {
+        long own = byNamespace.getOrDefault(namespace, 0L) + bytes;
+        if (bytes > 0 && (used + bytes > capacity || own > capacity * NAMESPACE_SHARE)) {
+            return false;
+        }
+        used += bytes;
+        byNamespace.compute(namespace, (key, before) -> own == 0 ? null : own);
+        return true;
+    }
+
+    /** The memory of one session or log. */
+    public final class Account implements AutoCloseable {
+        private final String namespace;
+        private long bytes;
+        private boolean closed;
+
+        private Account(String namespace) {
+            this.namespace = namespace;
+        }
+
+        /** Reserves more bytes, or frees them if negative. Returns false if they are not available. */
+        public synchronized boolean reserve(long more) {
+            if (closed || !change(namespace, pooled(bytes + more) - pooled(bytes))) {
+                return false;
+            }
+            bytes += more;
+            return true;
+        }
+
+        private static long pooled(long bytes) {
+            return Math.max(0, bytes - ALLOWANCE_BYTES);
+        }
+
+        @Override
+        public synchronized void close() {
+            reserve(-bytes);
+            closed = true;
+        }
+    }
+}

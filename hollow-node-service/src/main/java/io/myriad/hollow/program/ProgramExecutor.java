@@ -1,0 +1,198 @@
+package io.myriad.hollow.program;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the programs of simulated containers on platform threads of its own. Only a few of them compute at a time, each in a
+ * {@link Slot}, and namespaces take turns. Cancelling a program's future ends it at its next checkpoint. Thread-safe.
+ *
+ * <p>A short program keeps its slot to its end, and has no thread while it is queued. A session gives up its slot after a
+ * time slice and while it blocks, and keeps its thread; callers limit the number of sessions.
+ */
+public final class ProgramExecutor implements AutoCloseable {
+    private static final int SLOTS_MAX = 4;
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** Several times what the deepest script needs. */
+    private static final long STACK_BYTES = 2 << 20;
+
+    /** Sessions do not wait behind the queued short programs of their namespace. */
+    private record Lane(String namespace, boolean sessions) {}
+
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("container-program-", 0).stackSize(STACK_BYTES).factory());
+    /** In the order in which they get a slot. */
+    private final LinkedHashMap<Lane, LinkedHashSet<Task<?>>> lanes = new LinkedHashMap<>();
+    private int freeSlots;
+    private volatile boolean closed;
+
+    /** An executor that uses at most half of the processors. */
+    public ProgramExecutor() {
+        this(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, SLOTS_MAX));
+    }
+
+    ProgramExecutor(int slots) {
+        this.freeSlots = slots;
+    }
+
+    /** Runs a program that never blocks for long and has a small work limit. */
+    public <T> CompletableFuture<T> submit(String namespace, Function<Slot, T> program) {
+        return start(new Task<>(new Lane(namespace, false), program));
+    }
+
+    /** Runs a program that may block or compute for a long time. */
+    public <T> CompletableFuture<T> startSession(String namespace, Function<Slot, T> program) {
+        return start(new Task<>(new Lane(namespace, true), program));
+    }
+
+    private <T> CompletableFuture<T> start(Task<T> task) {
+        task.result.whenComplete((value, error) -> task.abort());
+        enqueue(task);
+        return task.result;
+    }
+
+    private synchronized void enqueue(Task<?> task) {
+        lanes.computeIfAbsent(task.lane, lane -> new LinkedHashSet<>()).add(task);
+        dispatch();
+    }
+
+    /** The lane that has had the slot goes to the end of the line. */
+    private synchronized void release(Task<?> task) {
+        LinkedHashSet<Task<?>> others = lanes.get(task.lane);
+        if (others != null) {
+            lanes.putLast(task.lane, others);
+        }
+        freeSlots++;
+        dispatch();
+    }
+
+    private void dispatch() {
+        while (freeSlots > 0 && !lanes.isEmpty()) {
+            Task<?> next = lanes.firstEntry().getValue().getFirst();
+            dequeue(next);
+            if (next.started) {
+                freeSlots--;
+                next.resumed.release();
+            } else if (next.launch()) {
+                freeSlots--;
+            }
+        }
+    }
+
+    private void dequeue(Task<?> task) {
+        LinkedHashSet<Task<?>> lane = lanes.remove(task.lane);
+        if (lane != null) {
+            lane.remove(task);
+            if (!lane.isEmpty()) {
+                lanes.put(task.lane, lane);
+            }
+        }
+    }
+
+    /** Ends all programs. */
+    @Override
+    public void close() {
+        closed = true;
+        threads.shutdownNow();
+    }
+
+    private final class Task<T> implements Slot {
+        private final Lane lane;
+        private final Function<Slot, T> program;
+        private final CompletableFuture<T> result = new CompletableFuture<>();
+        private final Semaphore resumed = new Semaphore(0);
+        /** Guarded by the executor, as is the thread. */
+        private boolean started;
+        private @Nullable Thread thread;
+        private long sliceStart;
+
+        Task(Lane lane, Function<Slot, T> program) {
+            this.lane = lane;
+            this.program = program;
+        }
+
+        boolean launch() {
+            started = true;
+            try {
+                threads.execute(this::run);
+                return true;
+            } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+                result.completeAsync(() -> {
+                    throw new IllegalStateException("no thread for the program", noThread);
+                }); // callbacks must not run under the executor's lock
+                return false;
+            }
+        }
+
+        private void run() {
+            setThread(Thread.currentThread());
+            sliceStart = System.nanoTime();
+            try {
+                T value;
+                try {
+                    checkpoint();
+                    value = program.apply(this);
+                } finally {
+                    setThread(null);
+                    release(this);
+                }
+                result.complete(value);
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        }
+
+        private void setThread(@Nullable Thread current) {
+            synchronized (ProgramExecutor.this) {
+                thread = current;
+            }
+        }
+
+        void abort() {
+            synchronized (ProgramExecutor.this) {
+                if (!started) {
+                    dequeue(this);
+                } else if (thread != null) {
+                    thread.interrupt();
+                }
+            }
+        }
+
+        @Override
+        public void checkpoint() {
+            if (lane.sessions && System.nanoTime() - sliceStart > SLICE_NANOS) {
+                release(this);
+                resume();
+            }
+            if (closed || result.isDone()) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public <V> V await(Wait<V> wait) throws InterruptedException {
+            release(this);
+            try {
+                return wait.call();
+            } finally {
+                resume();
+            }
+        }
+
+        private void resume() {
+            enqueue(this);
+            resumed.acquireUninterruptibly();
+            sliceStart = System.nanoTime();
+        }
+    }
+}
