@@ -3,11 +3,11 @@ package io.myriad.controller;
 import java.io.IOException;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.support.GenericApplicationContext;
 
 import io.myriad.files.FileErrors;
+import io.myriad.management.Readiness;
 import io.myriad.metrics.MetricsText;
 
 /** Wires the controllers. */
@@ -17,10 +17,10 @@ final class ControllerConfiguration {
     static void register(GenericApplicationContext context, ControllerOptions options) {
         context.registerBean(ControllerService.class,
                 () -> service(options, context.getBean(PrometheusMeterRegistry.class)));
-        // Ready means that this replica could lead now; whether it does is a detail.
+        // Whether this replica leads is a detail: a standby is ready too.
         context.registerBean("controllers", HealthIndicator.class, () -> {
             ControllerService service = context.getBean(ControllerService.class);
-            return () -> (service.ready() ? Health.up() : Health.outOfService())
+            return () -> Readiness.of(service.problem())
                     .withDetail("leading", service.leading()).withDetail("leader", service.leader()).build();
         });
     }

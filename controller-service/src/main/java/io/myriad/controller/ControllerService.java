@@ -3,6 +3,7 @@ package io.myriad.controller;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -77,9 +78,9 @@ final class ControllerService implements Service, ReplicatedComponent.Workers {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Whether the caches are filled, so that this replica could lead. */
-    boolean ready() {
-        return component.isSynced();
+    /** Why this replica is not ready; empty if it is. */
+    Optional<String> problem() {
+        return component.problem();
     }
 
     boolean leading() {

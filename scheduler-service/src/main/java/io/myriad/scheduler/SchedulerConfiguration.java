@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.support.GenericApplicationContext;
 
+import io.myriad.management.Readiness;
 import io.myriad.metrics.MetricsText;
 
 /** Wires the scheduler. */
@@ -20,7 +20,7 @@ final class SchedulerConfiguration {
         // Ready means that scheduling could begin at once, whether or not this process leads.
         context.registerBean("scheduler", HealthIndicator.class, () -> {
             SchedulerService service = context.getBean(SchedulerService.class);
-            return () -> (service.isSynced() ? Health.up() : Health.outOfService())
+            return () -> Readiness.of(service.problem())
                     .withDetail("leader", service.leads()).build();
         });
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -116,9 +117,9 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         return Map.of(PodResourcesPage.PATH, new PodResourcesPage(component.client()));
     }
 
-    /** Whether the cluster state is complete, so that this replica could lead. */
-    public boolean isSynced() {
-        return component.isSynced();
+    /** Why this replica is not ready; empty if it is. */
+    Optional<String> problem() {
+        return component.problem();
     }
 
     /** Whether this replica is the leader. */

@@ -151,7 +151,7 @@ final class TestCluster implements AutoCloseable {
                 .thenRun(() -> signal("CONT", pids));
     }
 
-    private static void signal(String signal, Collection<Long> pids) {
+    static void signal(String signal, Collection<Long> pids) {
         List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
         pids.stream().distinct().map(String::valueOf).forEach(command::add);
         try {

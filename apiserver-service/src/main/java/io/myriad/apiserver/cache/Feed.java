@@ -292,6 +292,7 @@ final class Feed implements AutoCloseable {
             watch = null;
         }
         lastPut = null;
+        compactedRevision = 0; // a restored store may have been compacted less; the next read tells
         if (live.isDone()) {
             live = new CompletableFuture<>();
         }

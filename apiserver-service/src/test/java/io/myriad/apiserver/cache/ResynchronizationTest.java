@@ -178,6 +178,22 @@ class ResynchronizationTest {
     }
 
     @Test
+    void aStoreThatWentBackIsNoLongerCompactedAsFar() throws Exception {
+        CachedObject x = create("x");
+        create("y");
+        create("z");
+        fixture.store.compact(create("w").resourceVersion());
+        assertThat(listed()).isEqualTo(4);
+
+        fixture.store.goBack(x.resourceVersion());
+        assertThat(listed()).isEqualTo(1);
+
+        assertThat(
+                cache.list(new ListQuery(ALL, Long.toString(x.resourceVersion()), VersionMatch.EXACT, 0, "")).items())
+                .hasSize(1);
+    }
+
+    @Test
     void aStoreThatWentBackIsNoticedWithoutAnyRead() throws Exception {
         CachedObject x = create("x");
         CachedObject y = create("y");

@@ -36,6 +36,7 @@ public final class WriteFence {
 
     /** Lets writes pass from now on, as long as leadership is beyond doubt. */
     public void open() {
+        written.clear(); // versions of an earlier term may be those of a store that was restored since
         open = true;
     }
 

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -172,7 +173,8 @@ public final class ReplicatedComponent implements AutoCloseable {
         if (settings.serving().port() != 0) {
             server = ComponentServer.start(settings.serving(), new ComponentPages(
                     Map.of("informers", this::isSynced), metricsText, new ClientAuthorizer(client),
-                    settings.component(), settings.serving().flags()).with(newWorkers.pages()));
+                    settings.component(), settings.serving().flags()).with(newWorkers.pages())
+                    .withReadiness("leader", () -> electionProblem().isEmpty()));
         }
         newWorkers.sync().thenRun(() -> elect(newWorkers));
     }
@@ -219,6 +221,15 @@ public final class ReplicatedComponent implements AutoCloseable {
 
     /** Whether the caches are filled, so that this replica could lead. */
     public boolean isSynced() { return synced; }
+
+    /** Why this replica is not ready; empty if its caches are filled and it leads or sees a live leader. */
+    public Optional<String> problem() {
+        return synced ? electionProblem() : Optional.of("caches are not synced");
+    }
+
+    private Optional<String> electionProblem() {
+        return elector == null ? Optional.empty() : elector.problem();
+    }
 
     /** Whether this replica is the leader. */
     public boolean isLeading() { return leading && mayWrite(); }

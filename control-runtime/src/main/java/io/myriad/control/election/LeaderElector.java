@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -36,6 +37,10 @@ import io.myriad.control.client.TransportException;
  * <p><b>Fencing.</b> {@link #mayWrite} is checked before each write and is false after the renew deadline, even if the
  * process was suspended and no step has run since. Workers are stopped before the lease is released.
  *
+ * <p><b>Restored data.</b> The answer to a request is the truth even if its resourceVersion is lower than one seen
+ * before, as it is after the store was restored from a snapshot. Only watch events, which may be late, are ordered by
+ * their versions.
+ *
  * <p><b>Driving.</b> {@link #step} does what is due and returns when to call it again. {@link #observe} and {@link
  * #resign} may be called by other threads. In production, {@link ElectionLoop} calls them.
  */
@@ -60,6 +65,8 @@ public final class LeaderElector {
     private static final double JITTER = 1.2;
     /** Tries to release a lease that somebody edits at the same time. */
     private static final int RELEASE_ATTEMPTS_MAX = 3;
+    /** Retry periods without a live leader after which that is a {@link #problem}: time for two attempts. */
+    private static final int LEADERLESS_PERIODS_MAX = 3;
 
     private final ElectionOptions options;
     private final LeaseStore store;
@@ -72,9 +79,16 @@ public final class LeaderElector {
     private volatile boolean resigning;
     private volatile @Nullable LeaseRecord watched;
     private volatile long renewedNanos;
+    /** Until when the last known holder of the lease counts as alive. */
+    private volatile long heldUntilNanos;
+    private volatile boolean started;
+    private volatile String lastFailure = "no answer from the API server";
 
     private @Nullable LeaseRecord observed;
     private long observedNanos;
+    /** The lease is not free before this: the store was restored while another replica may have been leading. */
+    private long blockedUntilNanos;
+    private boolean problemLogged;
     private long nextTryNanos;
     /** The record that was free when we last tried to take the lease. */
     private @Nullable LeaseRecord tried;
@@ -89,6 +103,7 @@ public final class LeaderElector {
         this.wallClock = wallClock;
         this.random = random;
         this.nextTryNanos = nanoTime.getAsLong();
+        this.blockedUntilNanos = nextTryNanos;
     }
 
     public State state() {
@@ -110,6 +125,16 @@ public final class LeaderElector {
                 && nanoTime.getAsLong() - renewedNanos < nanos(options.renewDeadlineMillis());
     }
 
+    /** Why this replica neither leads nor sees a live leader; empty if it does one of them. Any thread. */
+    public Optional<String> problem() {
+        long leaderlessNanos = nanoTime.getAsLong() - heldUntilNanos;
+        if (!started || leaderlessNanos <= LEADERLESS_PERIODS_MAX * nanos(options.retryPeriodMillis())) {
+            return Optional.empty();
+        }
+        return Optional.of("no live leader, and the lease cannot be acquired: "
+                + (state == State.FENCED ? "the workers of the last term have not stopped" : lastFailure));
+    }
+
     /** Tells what a watch on the Lease saw. Any thread; a step should follow. */
     public void observe(LeaseRecord record) {
         watched = record;
@@ -127,13 +152,25 @@ public final class LeaderElector {
      * @return nanoseconds until it wants to be called again, at most
      */
     public long step(long nowNanos) {
-        return switch (state) {
+        if (!started) {
+            heldUntilNanos = nowNanos;
+            started = true;
+        }
+        long waitNanos = switch (state) {
             case STANDBY -> standby(nowNanos);
             case LEADING -> leading(nowNanos);
             case HANDING_OVER -> handingOver(nowNanos);
             case FENCED -> fenced(nowNanos);
             case STOPPED -> Long.MAX_VALUE;
         };
+        Optional<String> problem = problem();
+        if (problem.isPresent() && !problemLogged) {
+            log.warn("{} is not ready: {}", options.identity(), problem.get());
+        } else if (problem.isEmpty() && problemLogged) {
+            log.info("{} is ready again, the leader is {}", options.identity(), leader());
+        }
+        problemLogged = problem.isPresent();
+        return waitNanos;
     }
 
     // ---- states ---------------------------------------------------------------------------------------------
@@ -145,7 +182,7 @@ public final class LeaderElector {
         }
         LeaseRecord hint = watched;
         watched = null;
-        if (hint != null) {
+        if (hint != null && hint.newerThan(observed)) {
             saw(hint);
         }
         boolean free = observed != null && free(observed, nowNanos);
@@ -160,7 +197,8 @@ public final class LeaderElector {
         try {
             acquire(nowNanos, hint != null && free);
         } catch (StatusException | TransportException e) {
-            log.debug("lease not acquired: {}", e.getMessage());
+            lastFailure = String.valueOf(e.getMessage());
+            log.debug("lease not acquired: {}", lastFailure);
         }
         return state == State.LEADING ? nanos(options.retryPeriodMillis()) : untilNextLook(nanoTime.getAsLong());
     }
@@ -169,7 +207,7 @@ public final class LeaderElector {
         long wait = nextTryNanos - nowNanos;
         LeaseRecord record = observed;
         if (record != null && record != tried && !record.holder().isEmpty()) {
-            wait = Math.min(wait, observedNanos + duration(record) - nowNanos);
+            wait = Math.min(wait, Math.max(observedNanos + duration(record) - nowNanos, blockedUntilNanos - nowNanos));
         }
         return Math.max(wait, TimeUnit.MILLISECONDS.toNanos(10));
     }
@@ -197,7 +235,8 @@ public final class LeaderElector {
         saw(record);
         renewedNanos = sentNanos;
         if (nanoTime.getAsLong() - sentNanos >= nanos(options.renewDeadlineMillis())) {
-            return; // the answer took so long that we may not lead; the lease expires or is taken again
+            lastFailure = "the API server answered after the renew deadline";
+            return; // the lease expires or is taken again
         }
         nextTryNanos = sentNanos + nanos(options.retryPeriodMillis());
         state = State.LEADING;
@@ -352,18 +391,33 @@ public final class LeaderElector {
 
     private void saw(LeaseRecord record) {
         LeaseRecord before = observed;
-        if (record.newerThan(before)) {
-            observed = record;
-            observedNanos = nanoTime.getAsLong();
-            if (!record.holder().isEmpty() && (before == null || !record.holder().equals(before.holder()))) {
-                leadership.leaderChanged(record.holder());
+        if (record.equals(before)) {
+            return;
+        }
+        long nowNanos = nanoTime.getAsLong();
+        if (before != null && before.newerThan(record)) {
+            log.warn("Resource version of the lease went back from {} to {}", before.resourceVersion(),
+                    record.resourceVersion());
+            if (isHeldByAnother(before)) {
+                blockedUntilNanos = nowNanos + duration(before);
             }
+        }
+        observed = record;
+        observedNanos = nowNanos;
+        heldUntilNanos = nowNanos
+                + Math.max(record.holder().isEmpty() ? 0 : duration(record), blockedUntilNanos - nowNanos);
+        if (!record.holder().isEmpty() && (before == null || !record.holder().equals(before.holder()))) {
+            leadership.leaderChanged(record.holder());
         }
     }
 
+    private boolean isHeldByAnother(LeaseRecord record) {
+        return !record.holder().isEmpty() && !record.holder().equals(options.identity());
+    }
+
     private boolean free(LeaseRecord record, long nowNanos) {
-        return record.holder().isEmpty() || record.holder().equals(options.identity())
-                || nowNanos - (observedNanos + duration(record)) >= 0;
+        return nowNanos - blockedUntilNanos >= 0
+                && (!isHeldByAnother(record) || nowNanos - (observedNanos + duration(record)) >= 0);
     }
 
     private LeaseRecord record(int transitions, String resourceVersion) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -27,13 +28,25 @@ import io.myriad.control.client.ApiObject;
  * <p>Reads take no lock and are weakly consistent: every value was once returned by the server, but two values may be
  * of slightly different times. One thread at a time writes; handlers are called after the cache is updated.
  *
- * <p>A controller that must see its own writes asks {@link #hasSeen} with the resourceVersion that the server
- * returned.
+ * <p>A controller that must see its own writes keeps a {@link Write} for the resourceVersion that the server returned.
  */
 public final class Informer<T> {
     private static final Logger log = LoggerFactory.getLogger(Informer.class);
 
     private record Awaited(long version, CompletableFuture<Void> seen) {}
+
+    /**
+     * A write to the collection that the server has answered.
+     *
+     * @param version the resourceVersion in the answer
+     * @param lists how many lists the informer had requested by then
+     */
+    public record Write(long version, int lists) {
+        /** The one of two writes whose visibility implies that of the other. */
+        public Write later(Write other) {
+            return other.lists > lists || other.lists == lists && other.version > version ? other : this;
+        }
+    }
 
     private final InformerSpec<T> spec;
     private final Map<ObjectKey, T> store = new ConcurrentHashMap<>();
@@ -45,6 +58,9 @@ public final class Informer<T> {
     private final LongAdder faults = new LongAdder();
     private @Nullable Set<ObjectKey> unlisted;
     private volatile long seenVersion;
+    private final AtomicInteger requestedLists = new AtomicInteger();
+    /** The value of {@link #requestedLists} for the last list that was completed. */
+    private volatile int completedList;
     private final List<Awaited> awaited = new CopyOnWriteArrayList<>();
     final Reflector.Sink sink = new StoreSink();
 
@@ -110,10 +126,29 @@ public final class Informer<T> {
         return seenVersion >= resourceVersion;
     }
 
+    /** A write whose answer has just arrived with this resourceVersion. */
+    public Write write(long resourceVersion) {
+        return new Write(resourceVersion, requestedLists.get());
+    }
+
+    /** A write whose resourceVersion is unknown, such as a deletion: only a later list is certain to reflect it. */
+    public Write writeWithoutVersion() {
+        return write(Long.MAX_VALUE);
+    }
+
+    /**
+     * Whether the store has the write, or a list that was requested after it. The version alone may never be reached, if
+     * the server's data were restored from a snapshot.
+     */
+    public boolean hasSeen(Write write) {
+        return hasSeen(write.version) || completedList > write.lists;
+    }
+
     /** Completes when everything up to this resourceVersion of an object of the collection is in the store. */
     CompletableFuture<Void> seen(long resourceVersion) {
         Awaited one = new Awaited(resourceVersion, new CompletableFuture<>());
         awaited.add(one);
+        one.seen.whenComplete((done, error) -> awaited.remove(one));
         completeAwaited(); // it may have come before it was awaited
         return one.seen;
     }
@@ -121,7 +156,6 @@ public final class Informer<T> {
     private void completeAwaited() {
         for (Awaited one : awaited) {
             if (hasSeen(one.version)) {
-                awaited.remove(one);
                 one.seen.complete(null);
             }
         }
@@ -224,6 +258,11 @@ public final class Informer<T> {
     /** Takes what the reflector learns. */
     private final class StoreSink implements Reflector.Sink {
         @Override
+        public void listRequested() {
+            requestedLists.incrementAndGet();
+        }
+
+        @Override
         public void listBegan() {
             writer.lock();
             try {
@@ -249,6 +288,7 @@ public final class Informer<T> {
                 }
                 // A list is never older than what was seen before, but for data that were put back: then all begins anew.
                 seenVersion = number(resourceVersion);
+                completedList = requestedLists.get();
                 completeAwaited();
             } finally {
                 writer.unlock();

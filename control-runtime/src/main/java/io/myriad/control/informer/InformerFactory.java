@@ -112,7 +112,9 @@ public final class InformerFactory implements AutoCloseable {
                 seen.add(member.informer.seen(version));
             }
         });
-        return CompletableFuture.allOf(seen.toArray(CompletableFuture[]::new));
+        CompletableFuture<Void> all = CompletableFuture.allOf(seen.toArray(CompletableFuture[]::new));
+        all.whenComplete((done, timeout) -> seen.forEach(one -> one.cancel(false)));
+        return all;
     }
 
     private static boolean isWhole(InformerSpec<?> spec) {

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.value.ResourceVersions;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -56,6 +57,9 @@ final class Reflector implements AutoCloseable {
 
     /** Hears what the collection holds. */
     interface Sink {
+        /** A list is about to be requested: its result contains every write that was answered before this call. */
+        void listRequested();
+
         /** A list begins: what is not listed until {@link #listEnded} is gone. */
         void listBegan();
 
@@ -136,7 +140,10 @@ final class Reflector implements AutoCloseable {
         }
         if (!resourceVersion.isEmpty()) {
             resume();
-        } else if (watchList) {
+            return;
+        }
+        sinks.forEach(Sink::listRequested);
+        if (watchList) {
             watch(true);
         } else {
             lists.increment();
@@ -213,7 +220,7 @@ final class Reflector implements AutoCloseable {
             if (error != null) {
                 log.debug("Failed to get the resource version of {}", path, error);
                 pause();
-            } else if (isOlder(version, resourceVersion)) {
+            } else if (ResourceVersions.isOlder(version, resourceVersion)) {
                 log.warn(LogMarkers.MAY_FLOOD, "Resource version of {} went back from {} to {}, relisting", path,
                         resourceVersion, version);
                 resourceVersion = "";
@@ -222,11 +229,6 @@ final class Reflector implements AutoCloseable {
                 watch(false);
             }
         });
-    }
-
-    /** Versions are decimal numbers without leading zeros; of others it is not known. */
-    private static boolean isOlder(String version, String than) {
-        return version.length() == than.length() ? version.compareTo(than) < 0 : version.length() < than.length();
     }
 
     private void watch(boolean fromNothing) {

@@ -90,8 +90,7 @@ public final class ComponentPages {
      */
     public ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers,
             @Nullable String component, Supplier<Map<String, String>> flags) {
-        Map<String, BooleanSupplier> all = withPing(checks);
-        this.checks = Map.of("healthz", all, "readyz", all, "livez", withPing(Map.of()));
+        this.checks = Map.of("healthz", withPing(checks), "readyz", withPing(checks), "livez", withPing(Map.of()));
         this.metrics.put("/metrics", metrics);
         this.metrics.put(HealthMetrics.PATH, health);
         this.readers = readers;
@@ -101,6 +100,12 @@ public final class ComponentPages {
     /** Adds pages of metrics, by path. To be called before requests come. */
     public ComponentPages with(Map<String, Supplier<String>> more) {
         metrics.putAll(more);
+        return this;
+    }
+
+    /** Adds a check to {@code /readyz} only, since liveness probes may use {@code /healthz}. To be called before requests come. */
+    public ComponentPages withReadiness(String name, BooleanSupplier check) {
+        Objects.requireNonNull(checks.get("readyz")).put(name, check);
         return this;
     }
 

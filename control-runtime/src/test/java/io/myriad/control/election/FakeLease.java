@@ -86,6 +86,12 @@ final class FakeLease {
         return new Store();
     }
 
+    /** Sets the store back to a snapshot. */
+    void restore(LeaseRecord snapshot) {
+        record = snapshot;
+        version = Long.parseLong(snapshot.resourceVersion());
+    }
+
     void edit(LeaseRecord wanted) {
         record = withVersion(wanted, ++version);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -112,6 +113,69 @@ class LeaderElectorTest {
         clock.advanceMillis(15_000);
         other.step();
         assertThat(other.told).containsExactly("leader z", "leader b", "start 8");
+    }
+
+    private void run(int seconds, Candidate... candidates) {
+        for (int i = 0; i < seconds * 10; i++) {
+            clock.advanceMillis(100);
+            Stream.of(candidates).forEach(Candidate::step);
+            assertThat(Stream.of(candidates).filter(candidate -> candidate.elector.mayWrite())).hasSizeLessThan(2);
+        }
+    }
+
+    @Test
+    void leadsAgainAfterTheStoreWasRestored() {
+        Candidate candidate = leader();
+        Candidate other = new Candidate("b");
+        LeaseRecord snapshot = lease.record;
+        run(60, candidate, other);
+        candidate.store.fault = FakeLease.Fault.LOST_REQUEST;
+        other.store.fault = FakeLease.Fault.LOST_REQUEST;
+        run(30, candidate, other);
+
+        lease.restore(snapshot);
+        candidate.store.fault = FakeLease.Fault.NONE;
+        other.store.fault = FakeLease.Fault.NONE;
+        run(5, candidate, other);
+
+        assertThat(candidate.state()).isEqualTo(State.LEADING);
+        assertThat(other.elector.problem()).isEmpty();
+    }
+
+    @Test
+    void aRestoredLeaseThatNamesAnEarlierLeaderDoesNotMakeTwo() {
+        Candidate former = leader();
+        Candidate current = new Candidate("b");
+        LeaseRecord snapshot = lease.record;
+        former.store.fault = FakeLease.Fault.LOST_REQUEST;
+        run(30, former, current);
+        former.store.fault = FakeLease.Fault.NONE;
+        run(30, former, current);
+        assertThat(current.state()).isEqualTo(State.LEADING);
+
+        lease.restore(snapshot);
+        current.store.fault = FakeLease.Fault.LOST_REQUEST;
+        run(25, former, current);
+
+        assertThat(former.state()).isEqualTo(State.LEADING);
+    }
+
+    @Test
+    void isNotReadyWhileItNeitherLeadsNorSeesALiveLeader() {
+        Candidate candidate = leader();
+        Candidate other = new Candidate("b");
+        run(60, candidate, other);
+        assertThat(candidate.elector.problem()).isEmpty();
+        assertThat(other.elector.problem()).isEmpty();
+
+        other.store.fault = FakeLease.Fault.LOST_REQUEST;
+        run(25, other);
+        assertThat(other.elector.problem())
+                .hasValue("no live leader, and the lease cannot be acquired: no way to the server");
+
+        other.store.fault = FakeLease.Fault.NONE;
+        run(20, other);
+        assertThat(other.elector.problem()).isEmpty();
     }
 
     @Test

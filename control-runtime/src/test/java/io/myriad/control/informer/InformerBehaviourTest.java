@@ -326,10 +326,13 @@ class InformerBehaviourTest {
         Call call = begin();
         call.event("MODIFIED", object("a", 500));
         hears("updated a 500");
+        Informer.Write lost = informer.write(501);
         call.end();
         tellVersion(server.next(), 20);
         call = server.next();
         beginsAnew(call);
+        Informer.Write pending = informer.write(22);
+        assertThat(informer.hasSeen(lost)).isFalse();
         call.event("ADDED", object("a", 3));
         call.event("BOOKMARK", bookmark(20, true));
         hears("updated a 3", "deleted b");
@@ -337,6 +340,8 @@ class InformerBehaviourTest {
         hears("added c 21");
         Await.until("the informer has version 21", () -> informer.hasSeen(21));
         assertThat(informer.hasSeen(500)).isFalse();
+        assertThat(informer.hasSeen(lost)).as("a write that the restore undid").isTrue();
+        assertThat(informer.hasSeen(lost.later(pending))).as("a write after the list was requested").isFalse();
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class DaemonSetController implements LoopController {
     private final PodClaimer claimer;
     private final RevisionHistory history;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted = new DeletedPods();
+    private final DeletedPods deleted;
     private final CountDelays countDelays = new CountDelays();
     private final FailureBackoff failures = new FailureBackoff();
     /** Where the pods of each DaemonSet run, as of its last reconciliation. */
@@ -75,6 +75,7 @@ public final class DaemonSetController implements LoopController {
         this.recorder = context.recorder("daemonset-controller");
         this.writer = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.DAEMON_SETS, context.client(), pods, writer, writes);
+        this.deleted = new DeletedPods(context.informers().pods());
         this.loop = new ControlLoop<>(context, workers, sets::keys, this::reconcile);
         this.history = new RevisionHistory(Resources.DAEMON_SETS, KIND, DaemonPods.HASH, context, writes,
                 loop::enqueue);

@@ -43,6 +43,7 @@ public final class JobController implements Controller {
     private final JobWriter writer;
     private final TrackedOrphans orphans;
     /** By the Jobs' uids. */
+    private final Informer<Pod> pods;
     private final Map<String, JobMemory> memories = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
@@ -50,7 +51,7 @@ public final class JobController implements Controller {
     public JobController(int workers, ControllerContext context) {
         this.jobs = context.informers().jobs();
         this.metrics = new JobMetrics(context.registry());
-        Informer<Pod> pods = context.informers().pods();
+        this.pods = context.informers().pods();
         EventRecorder recorder = context.recorder("job-controller");
         PodWriter podWriter = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.JOBS, context.client(), pods, podWriter, writes, JobPod.FINALIZER);
@@ -138,10 +139,14 @@ public final class JobController implements Controller {
         }
         List<Pod> owned = claimer.claim(job);
         JobMemory memory = memories.computeIfAbsent(job.meta().uid(), any -> new JobMemory());
-        if (!memory.catchUp(owned)) {
+        if (!memory.catchUp(owned, pods)) {
             return Reconciler.RETRY;
         }
         writer.confirm(job, owned, memory);
-        return new JobSync(job, tree, owned, memory, writer).run();
+        try {
+            return new JobSync(job, tree, owned, memory, writer).run();
+        } finally {
+            memory.lastRound = pods.writeWithoutVersion();
+        }
     }
 }

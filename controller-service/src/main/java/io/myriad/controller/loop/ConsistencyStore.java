@@ -13,7 +13,7 @@ import io.myriad.control.informer.Informer;
  * writes (upstream's KEP-5647). Thread-safe; one worker per key.
  */
 public final class ConsistencyStore<K> {
-    private final Map<K, Map<Informer<?>, Long>> writes = new ConcurrentHashMap<>();
+    private final Map<K, Map<Informer<?>, Informer.Write>> writes = new ConcurrentHashMap<>();
 
     /** The controller wrote, for this key, an object that the informer watches; the server answered with it. */
     public void wrote(K key, Informer<?> informer, ObjectNode answer) {
@@ -24,15 +24,15 @@ public final class ConsistencyStore<K> {
             return; // not an object, a Status: the next event will tell
         }
         writes.compute(key, (any, known) -> {
-            Map<Informer<?>, Long> versions = known == null ? new HashMap<>(2) : known;
-            versions.merge(informer, version, Math::max);
+            Map<Informer<?>, Informer.Write> versions = known == null ? new HashMap<>(2) : known;
+            versions.merge(informer, informer.write(version), Informer.Write::later);
             return versions;
         });
     }
 
     /** Whether everything written for the key has been seen; forgets what has. */
     public boolean seen(K key) {
-        Map<Informer<?>, Long> left = writes.computeIfPresent(key, (any, versions) -> {
+        Map<Informer<?>, Informer.Write> left = writes.computeIfPresent(key, (any, versions) -> {
             versions.entrySet().removeIf(entry -> entry.getKey().hasSeen(entry.getValue()));
             return versions.isEmpty() ? null : versions;
         });

@@ -66,7 +66,7 @@ public final class ReplicaSetController implements LoopController {
     private final PodWriter writer;
     private final PodClaimer claimer;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted = new DeletedPods();
+    private final DeletedPods deleted;
     private final CountDelays countDelays = new CountDelays();
     private final ControlLoop<ObjectKey> loop;
 
@@ -82,6 +82,7 @@ public final class ReplicaSetController implements LoopController {
         this.pods = context.informers().pods();
         this.writer = new PodWriter(context.client(), context.recorder(variant.eventSource));
         this.claimer = new PodClaimer(variant.resource, context.client(), pods, writer, writes);
+        this.deleted = new DeletedPods(context.informers().pods());
         this.loop = new ControlLoop<>(context, workers, workloads::keys, this::reconcile);
         workloads.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new OwnerWaker(variant.kind, workloads, loop::enqueue, this::count));

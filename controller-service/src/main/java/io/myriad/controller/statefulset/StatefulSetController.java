@@ -57,7 +57,7 @@ public final class StatefulSetController implements LoopController {
     private final RevisionHistory history;
     private final EventRecorder recorder;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted = new DeletedPods();
+    private final DeletedPods deleted;
     private final CountDelays countDelays = new CountDelays();
     private final ControlLoop<ObjectKey> loop;
 
@@ -72,6 +72,7 @@ public final class StatefulSetController implements LoopController {
         this.writer = new PodWriter(context.client(), recorder, new EventWording());
         this.claimer = new PodClaimer(Resources.STATEFUL_SETS, context.client(), pods, writer, writes);
         this.claims = new PodClaims.Access(context.client(), context.informers().volumeClaims(), recorder);
+        this.deleted = new DeletedPods(context.informers().pods());
         this.loop = new ControlLoop<>(context, workers, sets::keys, this::reconcile);
         this.history = new RevisionHistory(Resources.STATEFUL_SETS, KIND, "controller.kubernetes.io/hash", context,
                 writes, loop::enqueue);

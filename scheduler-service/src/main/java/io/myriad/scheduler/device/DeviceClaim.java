@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
+import io.myriad.api.value.ResourceVersions;
 
 /**
  * A ResourceClaim.
@@ -130,5 +131,11 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
     /** {@code namespace/name}. */
     public String key() {
         return namespace.isEmpty() ? name : namespace + "/" + name;
+    }
+
+    /** Whether this is a version of the same claim with a lower resourceVersion. */
+    public boolean isOlderThan(@Nullable DeviceClaim other) {
+        return other != null && uid.equals(other.uid)
+                && ResourceVersions.isOlder(resourceVersion, other.resourceVersion);
     }
 }

@@ -64,8 +64,7 @@ public final class DeviceState {
     public void setClaim(String namespace, String name, @Nullable DeviceClaim claim) {
         String key = namespace + "/" + name;
         DeviceClaim before = claims.get(key);
-        if (before != null && claim != null && before.uid().equals(claim.uid())
-                && isOlder(claim.resourceVersion(), before.resourceVersion())) {
+        if (claim != null && claim.isOlderThan(before)) {
             return;
         }
         if (before != null && before.allocation() != null) {
@@ -89,10 +88,6 @@ public final class DeviceState {
             usage.add(claim.allocation());
             forget(claim.extended() ? claim.owner() : claim.uid());
         }
-    }
-
-    private static boolean isOlder(String version, String than) {
-        return version.length() == than.length() ? version.compareTo(than) < 0 : version.length() < than.length();
     }
 
     private void forget(String claim) {

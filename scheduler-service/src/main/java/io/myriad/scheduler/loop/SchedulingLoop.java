@@ -218,7 +218,9 @@ public final class SchedulingLoop {
     private void podSeen(Input.PodSeen seen, long nowMillis) {
         Pod before = seen.before();
         Pod now = seen.now();
-        if (before != null && (now == null || !now.uid().equals(before.uid()))) {
+        // A pod loses its node only if the store is restored from a snapshot.
+        if (before != null && (now == null || !now.uid().equals(before.uid())
+                || now.node().isEmpty() && !before.node().isEmpty())) {
             devices.forget(before);
             podGone(before.uid(), nowMillis);
         }
@@ -291,6 +293,10 @@ public final class SchedulingLoop {
     }
 
     private void deviceClaimSeen(Input.DeviceClaimSeen seen, long nowMillis) {
+        if (seen.now() != null && seen.now().isOlderThan(seen.before())) {
+            // The store was restored from a snapshot: the known version no longer counts.
+            cluster.devices().setClaim(seen.namespace(), seen.name(), null);
+        }
         cluster.devices().setClaim(seen.namespace(), seen.name(), seen.now());
         for (Pod pod : devices.waitingFor(seen.namespace(), seen.name())) {
             if (queue.get(pod.uid()) != null) {

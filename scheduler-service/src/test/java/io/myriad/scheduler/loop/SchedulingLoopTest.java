@@ -66,6 +66,22 @@ class SchedulingLoopTest {
     }
 
     @Test
+    void bindsAPodAgainWhoseBindingWasUndoneByARestore() {
+        nodeSeen(node("a").build());
+        Pod waiting = pods().waiting("p");
+        seen(null, waiting);
+        step(1);
+        Pod bound = writer.bound.getFirst();
+        answer(bound, Input.Bound.Outcome.BOUND);
+        seen(waiting, bound);
+
+        seen(bound, waiting);
+        step(1);
+
+        assertThat(writer.bound).extracting(Pod::node).containsExactly("a", "a");
+    }
+
+    @Test
     void bindsAPodAndSaysSo() {
         nodeSeen(node("a").build());
         seen(null, pods().waiting("p"));

@@ -29,12 +29,19 @@ final class QuotaCounter {
         }
     }
 
+    /**
+     * The result of this server's last update of a quota.
+     *
+     * @param base the version that the first of its updates replaced which the watch has not delivered yet
+     */
+    private record Update(Counted result, long base) {}
+
     private record Key(String namespace, String name) {}
 
     private final ObjectStorage storage;
     private final Function<CachedObject, ObjectNode> decoder;
     private final Function<ObjectNode, byte[]> encoder;
-    private final Map<Key, Counted> written = new ConcurrentHashMap<>();
+    private final Map<Key, Update> written = new ConcurrentHashMap<>();
 
     /**
      * @param storage the quotas
@@ -50,16 +57,17 @@ final class QuotaCounter {
 
     /** The quota of a version that the watch brought; what was written before is forgotten then. */
     Counted seen(CachedObject stored) {
-        written.computeIfPresent(key(stored), (key, own) -> own.stored.resourceVersion() <= stored.resourceVersion()
-                ? null
-                : own);
+        long version = stored.resourceVersion();
+        // The base or an older version comes with a new list, as after a restore, in which the update may be lost.
+        written.computeIfPresent(key(stored),
+                (key, own) -> version > own.base && version < own.result.stored.resourceVersion() ? own : null);
         return new Counted(stored, decoder.apply(stored));
     }
 
     /** The quota as this server knows it: what it wrote itself may be newer than what the watch has brought. */
     Counted newest(Counted quota) {
-        Counted own = written.get(key(quota.stored));
-        return own != null && own.stored.resourceVersion() > quota.stored.resourceVersion() ? own : quota;
+        Update own = written.get(key(quota.stored));
+        return own != null && own.result.stored.resourceVersion() > quota.stored.resourceVersion() ? own.result : quota;
     }
 
     /** The quota as the store has it now; null when it is gone. */
@@ -86,7 +94,8 @@ final class QuotaCounter {
         if (now == null) {
             return false;
         }
-        written.put(key(now), new Counted(now, decoder.apply(now)));
+        written.merge(key(now), new Update(new Counted(now, decoder.apply(now)), quota.stored.resourceVersion()),
+                (first, last) -> new Update(last.result, first.base));
         return true;
     }
 

@@ -88,6 +88,10 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     public synchronized void goBack(long to) {
         history.removeIf(change -> change.revision() > to);
         revision = to;
+        if (compacted > to) {
+            compacted = 0;
+            announcedCompaction = 0;
+        }
         current.clear();
         current.putAll(stateAt(to));
     }
