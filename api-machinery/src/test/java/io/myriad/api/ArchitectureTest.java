@@ -42,7 +42,7 @@ class ArchitectureTest {
             JavaCall.Predicates.target(HasOwner.Predicates.With.<JavaClass>owner(
                     JavaClass.Predicates.equivalentTo(InetAddress.class)))
                     .and(DescribedPredicate.not(JavaCall.Predicates.target(
-                            HasName.Predicates.name("ofLiteral")))));
+                            HasName.Predicates.nameMatching("ofLiteral|getAddress")))));
 
     @ArchTest
     static final ArchRule NO_CLOCK_AND_NO_HIDDEN_RANDOMNESS = noClasses().should().callMethod(System.class, "nanoTime")

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Names;
-import io.myriad.controller.model.Cidr;
 
 /**
  * What it takes to have the addresses of Endpoints in EndpointSlices, one for each set of ports and address family.

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.value.Cidr;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -28,7 +29,6 @@ import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
-import io.myriad.controller.model.Cidr;
 
 /** Gives nodes that have none a range of each address family for their pods. */
 public final class NodeIpamController implements LoopController {

@@ -3,7 +3,7 @@ package io.myriad.controller.nodeipam;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.myriad.controller.model.Cidr;
+import io.myriad.api.value.Cidr;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 

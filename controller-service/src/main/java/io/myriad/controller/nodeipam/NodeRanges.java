@@ -3,7 +3,7 @@ package io.myriad.controller.nodeipam;
 import java.util.BitSet;
 import java.util.Optional;
 
-import io.myriad.controller.model.Cidr;
+import io.myriad.api.value.Cidr;
 
 /** Which parts of a cluster's range belong to nodes. A part that has become free is given away last. */
 final class NodeRanges {

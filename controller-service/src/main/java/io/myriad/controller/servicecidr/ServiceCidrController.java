@@ -5,6 +5,7 @@ import java.time.Duration;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -19,7 +20,6 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
-import io.myriad.controller.model.Cidr;
 
 /** Keeps a ServiceCIDR from being deleted while Services have addresses that only it contains. */
 public final class ServiceCidrController implements LoopController {

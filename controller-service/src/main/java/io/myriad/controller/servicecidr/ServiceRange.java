@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
-import io.myriad.controller.model.Cidr;
 import io.myriad.controller.model.Conditions;
 
 /**

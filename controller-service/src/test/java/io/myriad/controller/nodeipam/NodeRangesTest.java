@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.controller.model.Cidr;
+import io.myriad.api.value.Cidr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

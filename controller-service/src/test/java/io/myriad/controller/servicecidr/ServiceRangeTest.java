@@ -5,7 +5,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.controller.model.Cidr;
+import io.myriad.api.value.Cidr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package io.myriad.controller.model;
+package io.myriad.api.value;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,24 +64,20 @@ public record Cidr(BigInteger first, int prefix, int bits) {
 
     /** The first address, with the longest run of zeros left out: RFC 5952. */
     public String address() {
-        byte[] number = first.toByteArray();
-        byte[] address = new byte[bits / 8];
-        for (int i = 0; i < Math.min(number.length, address.length); i++) {
-            address[address.length - 1 - i] = number[number.length - 1 - i];
+        if (isIpv4()) {
+            int number = first.intValue();
+            return (number >>> 24) + "." + (number >>> 16 & 255) + "." + (number >>> 8 & 255) + "." + (number & 255);
         }
-        String text;
-        try {
-            text = InetAddress.getByAddress(address).getHostAddress();
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException(e);
+        StringJoiner groups = new StringJoiner(":");
+        for (int shift = bits - Short.SIZE; shift >= 0; shift -= Short.SIZE) {
+            groups.add(Integer.toHexString(first.shiftRight(shift).intValue() & 0xffff));
         }
+        String text = groups.toString();
         String longest = "";
         for (Matcher zeros = ZEROS.matcher(text); zeros.find();) {
             longest = zeros.group().length() > longest.length() ? zeros.group() : longest;
         }
-        return isIpv4() || longest.isEmpty()
-                ? text
-                : text.replaceFirst("(^|:)" + longest + "(:|$)", "::");
+        return longest.isEmpty() ? text : text.replaceFirst("(^|:)" + longest + "(:|$)", "::");
     }
 
     @Override
