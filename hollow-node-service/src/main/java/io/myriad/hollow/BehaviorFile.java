@@ -46,7 +46,8 @@ public record BehaviorFile(BehaviorRules rules, List<Stage> stages) {
         }
     }
 
-    private static BehaviorFile of(List<JsonNode> documents) {
+    /** @throws IllegalArgumentException naming the field that is wrong */
+    static BehaviorFile of(List<JsonNode> documents) {
         if (documents.isEmpty()) {
             throw new IllegalArgumentException("the file is empty");
         }

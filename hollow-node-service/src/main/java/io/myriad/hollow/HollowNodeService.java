@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.serving.ClientAuthorizer;
@@ -27,6 +29,8 @@ import io.myriad.management.Service;
 
 /** Runs all hollow nodes with a single loop. */
 public final class HollowNodeService implements Service {
+    private static final Logger log = LoggerFactory.getLogger(HollowNodeService.class);
+
     private static final long STOP_MILLIS = 5_000;
 
     private final ProgramExecutor programs = new ProgramExecutor();
@@ -88,6 +92,7 @@ public final class HollowNodeService implements Service {
      */
     @Override
     public void start() throws IOException {
+        options.behavior().rules().warnings().forEach(warning -> log.warn("--behavior: {}", warning));
         if (options.serving().port() != 0) {
             ClientAuthorizer authorizer = new ClientAuthorizer(clients.client());
             KubeletServer kubelets = KubeletServer.start(options.serving(), new ComponentPages(

@@ -2,6 +2,7 @@ package io.myriad.hollow;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,6 +67,14 @@ class HollowNodeOptionsTest {
         assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
                 .isInstanceOf(InvalidFlagException.class)
                 .hasMessageStartingWith("--behavior: " + file + ": rules[0].behavior.fail: \"boom\" is none of");
+    }
+
+    @Test
+    void storedRulesLoadWithAWarningWhereTheyMatchNothing() throws URISyntaxException {
+        Path file = Path.of(HollowNodeOptionsTest.class.getResource("released-behavior.yaml").toURI());
+        assertThat(HollowNodeOptions.parse("--behavior", file.toString()).behavior().rules().warnings())
+                .map(warning -> warning.substring(0, warning.indexOf(':')))
+                .containsExactly("rules[1].namespaces", "rules[2].ownerKinds");
     }
 
     @Test

@@ -2,14 +2,17 @@ package io.myriad.hollow.core;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,7 +34,7 @@ import io.myriad.api.selector.LabelSelector;
  */
 public final class BehaviorRules {
     /** Pods are left as they are. */
-    public static final BehaviorRules NONE = new BehaviorRules(List.of());
+    public static final BehaviorRules NONE = new BehaviorRules(List.of(), List.of());
 
     /** The version of the file's format. */
     public static final String API_VERSION = "config.myriad.io/v1alpha1";
@@ -47,8 +50,11 @@ public final class BehaviorRules {
 
     private final List<Rule> rules;
 
-    private BehaviorRules(List<Rule> rules) {
+    private final List<String> warnings;
+
+    private BehaviorRules(List<Rule> rules, List<String> warnings) {
         this.rules = rules;
+        this.warnings = warnings;
     }
 
     /**
@@ -62,10 +68,23 @@ public final class BehaviorRules {
             throw new IllegalArgumentException("rules: must be a list");
         }
         List<Rule> rules = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        int selectsAll = -1;
         for (JsonNode rule : document.path("rules")) {
-            rules.add(rule(rule, "rules[" + rules.size() + "]"));
+            String at = "rules[" + rules.size() + "]";
+            rules.add(rule(rule, at, warnings));
+            if (selectsAll >= 0) {
+                warnings.add(at + ": matches no pod, because rules[" + selectsAll + "] comes first and matches all");
+            } else if (rules.getLast().conditions().isEmpty()) {
+                selectsAll = rules.size() - 1;
+            }
         }
-        return new BehaviorRules(List.copyOf(rules));
+        return new BehaviorRules(List.copyOf(rules), List.copyOf(warnings));
+    }
+
+    /** The rules and patterns that can match no pod, each with its field and the cause. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     boolean isEmpty() { return rules.isEmpty(); }
@@ -90,27 +109,19 @@ public final class BehaviorRules {
 
     // ---- reading
 
-    private static Rule rule(JsonNode rule, String at) {
+    private static Rule rule(JsonNode rule, String at, List<String> warnings) {
         KnownFields.require(rule, at, "namespaces", "labelSelector", "images", "ownerKinds", "behavior");
         List<Predicate<JsonNode>> conditions = new ArrayList<>();
-        if (rule.has("namespaces")) {
-            Set<String> namespaces = Set.copyOf(texts(rule, "namespaces", at));
-            conditions.add(pod -> namespaces.contains(pod.path("metadata").path("namespace").asString("")));
+        for (RuleField field : RuleField.values()) {
+            if (rule.has(field.field)) {
+                conditions.add(patterns(field, texts(rule, field.field, at), at + "." + field.field, warnings));
+            }
         }
         if (rule.has("labelSelector")) {
             LabelSelector selector = selector(rule.path("labelSelector"), at + ".labelSelector");
             conditions.add(pod -> selector.matches(labels(pod)));
-        }
-        if (rule.has("images")) {
-            List<Pattern> images = texts(rule, "images", at).stream().map(BehaviorRules::pattern).toList();
-            conditions.add(pod -> pod.path("spec").path("containers").valueStream()
-                    .map(container -> container.path("image").asString(""))
-                    .anyMatch(image -> images.stream().anyMatch(pattern -> pattern.matcher(image).matches())));
-        }
-        if (rule.has("ownerKinds")) {
-            Set<String> kinds = Set.copyOf(texts(rule, "ownerKinds", at));
-            conditions.add(pod -> pod.path("metadata").path("ownerReferences").valueStream()
-                    .anyMatch(owner -> kinds.contains(owner.path("kind").asString(""))));
+            contradictedLabel(rule.path("labelSelector")).ifPresent(key -> warnings
+                    .add(at + ".labelSelector: matches no pod, because its requirements for \"" + key + "\" conflict"));
         }
         return new Rule(List.copyOf(conditions), behavior(rule.path("behavior"), at + ".behavior"));
     }
@@ -147,9 +158,35 @@ public final class BehaviorRules {
         return labels;
     }
 
-    /** Each asterisk stands for any text. */
-    private static Pattern pattern(String text) {
-        return Pattern.compile("\\Q" + text.replace("\\E", "").replace("*", "\\E.*\\Q") + "\\E");
+    private static Predicate<JsonNode> patterns(RuleField field, List<String> patterns, String at,
+            List<String> warnings) {
+        for (String pattern : patterns) {
+            String problem = field.problem(pattern);
+            if (!problem.isEmpty()) {
+                warnings.add(at + ": \"" + pattern + "\" matches no pod: " + problem);
+            }
+        }
+        List<Glob> globs = patterns.stream().map(field::glob).toList();
+        return pod -> field.texts(pod).anyMatch(text -> globs.stream().anyMatch(glob -> glob.matches(text)));
+    }
+
+    /** A label for which neither its absence nor any value meets all requirements of a valid selector. */
+    private static Optional<String> contradictedLabel(JsonNode selector) {
+        Map<String, ArrayNode> byKey = new LinkedHashMap<>();
+        Function<String, ArrayNode> requirements = key -> byKey.computeIfAbsent(key,
+                added -> JsonNodeFactory.instance.arrayNode());
+        selector.path("matchLabels").forEachEntry((key, value) -> requirements.apply(key).addObject().put("key", key)
+                .put("operator", "In").putArray("values").add(value));
+        selector.path("matchExpressions").forEach(one -> requirements.apply(one.path("key").asString("")).add(one));
+        return byKey.keySet().stream().filter(key -> {
+            LabelSelector ofKey = LabelSelector
+                    .of(JsonNodeFactory.instance.objectNode().set("matchExpressions", requirements.apply(key)));
+            Stream<String> named = requirements.apply(key).valueStream()
+                    .flatMap(one -> one.path("values").valueStream()).map(value -> value.asString(""));
+            return !ofKey.matches(Map.of())
+                    && Stream.concat(named, Stream.of("any other value"))
+                            .noneMatch(value -> ofKey.matches(Map.of(key, value)));
+        }).findFirst();
     }
 
     private static List<String> texts(JsonNode rule, String field, String at) {

@@ -13,14 +13,24 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.JsonCost;
+
 /**
  * A template in the language of Go's {@code text/template}: fields, variables, pipelines, {@code if}, {@code with} and
  * {@code range}. Templates cannot define others. A field of nothing is nothing.
  */
 final class GoTemplate {
-    private static final Pattern ACTION = Pattern.compile("\\{\\{(-(?=\\s))?(.*?)((?<=\\s)-)?\\}\\}", Pattern.DOTALL);
-    private static final Pattern TOKEN = Pattern.compile("""
-            \\s*("(?:[^"\\\\]|\\\\.)*"|`[^`]*`|-?[0-9][0-9.]*|:=|[=|(),]|\\$?\\w*(?:\\.\\w+)+|\\$\\w*|\\w+|\\.)""");
+    /** How deep blocks, parentheses and pipelines may be nested. */
+    static final int DEPTH_MAX = 200;
+    /** The work of rendering once, which also limits the length of the result. */
+    static final long WORK_MAX = 2_000_000;
+    private static final int NUMBER_LENGTH_MAX = 40;
+    /** What a call or a round of a loop costs. */
+    private static final int STEP_WORK = 8;
+    private static final Pattern TOKEN = Pattern.compile(
+            """
+                    \\s*+("(?:[^"\\\\]++|\\\\.)*+"|`[^`]*+`|-?[0-9][0-9.]*+|:=|[=|(),]|\\$?\\w*+(?:\\.\\w++)++|\\$\\w*+|\\w++|\\.)""");
 
     /** The functions that a template may call. */
     interface Functions {
@@ -31,17 +41,20 @@ final class GoTemplate {
 
     /** A function of a template. */
     interface Function {
-        JsonNode call(List<JsonNode> arguments);
+        JsonNode call(List<JsonNode> arguments, Budget budget);
     }
 
     /** Variables and the current value, within those of the block around. */
-    private record Scope(@Nullable Scope outer, JsonNode dot, Functions functions, Map<String, JsonNode> variables) {
+    private record Scope(@Nullable Scope outer, JsonNode dot, Functions functions, Budget budget,
+            Map<String, JsonNode> variables) {
         Scope inner(JsonNode newDot) {
-            return new Scope(this, newDot, functions, new HashMap<>());
+            budget.spend(STEP_WORK);
+            return new Scope(this, newDot, functions, budget, new HashMap<>());
         }
 
         JsonNode get(String name) {
             for (Scope scope = this; scope != null; scope = scope.outer) {
+                budget.spend(1 + name.length() / 16L);
                 JsonNode value = scope.variables.get(name);
                 if (value != null) {
                     return value;
@@ -53,6 +66,7 @@ final class GoTemplate {
         void assign(String name, JsonNode value) {
             Scope scope = this;
             while (scope.outer != null && !scope.variables.containsKey(name)) {
+                budget.spend(1 + name.length() / 16L);
                 scope = scope.outer;
             }
             scope.variables.put(name, value);
@@ -72,6 +86,7 @@ final class GoTemplate {
         JsonNode in(Scope scope) {
             JsonNode result = value.in(scope);
             for (String variable : variables) {
+                scope.budget.spend(variable.length());
                 if (declares) {
                     scope.variables.put(variable, result);
                 } else {
@@ -93,6 +108,7 @@ final class GoTemplate {
     /** Whether a token follows the one before without a space. */
     private List<Boolean> joined = List.of();
     private int at;
+    private int depth;
 
     private GoTemplate(String template, Functions known) {
         this.known = known;
@@ -113,10 +129,15 @@ final class GoTemplate {
         return new GoTemplate(template.strip(), known);
     }
 
-    /** The text that the template makes of a value. */
+    /**
+     * The text that the template makes of a value.
+     *
+     * @throws IllegalArgumentException for an error in the template
+     * @throws LimitException if it exceeds a limit
+     */
     String render(JsonNode data, Functions functions) {
         StringBuilder out = new StringBuilder();
-        Scope scope = new Scope(null, data, functions, new HashMap<>(Map.of("$", data)));
+        Scope scope = new Scope(null, data, functions, new Budget(WORK_MAX), new HashMap<>(Map.of("$", data)));
         parts.forEach(part -> part.render(scope, out));
         return out.toString();
     }
@@ -124,26 +145,43 @@ final class GoTemplate {
     // ---- blocks
 
     private void split(String template) {
-        Matcher matcher = ACTION.matcher(template);
         int from = 0;
         boolean trimmed = false;
-        while (matcher.find()) {
-            String text = template.substring(from, matcher.start());
+        for (int open = template.indexOf("{{"); open >= 0; open = template.indexOf("{{", from)) {
+            int close = template.indexOf("}}", open + 2);
+            if (close < 0) {
+                break;
+            }
+            String action = template.substring(open + 2, close);
+            int last = action.length() - 1;
+            boolean trimsBefore = last > 0 && action.charAt(0) == '-' && Character.isWhitespace(action.charAt(1));
+            String text = template.substring(from, open);
             text = trimmed ? text.stripLeading() : text;
-            texts.add(matcher.group(1) == null ? text : text.stripTrailing());
-            actions.add(matcher.group(2).strip());
-            trimmed = matcher.group(3) != null;
-            from = matcher.end();
+            texts.add(trimsBefore ? text.stripTrailing() : text);
+            trimmed = last > 0 && action.charAt(last) == '-' && Character.isWhitespace(action.charAt(last - 1));
+            actions.add(action.substring(trimsBefore ? 1 : 0, trimmed ? last : last + 1).strip());
+            from = close + 2;
         }
         String rest = template.substring(from);
         texts.add(trimmed ? rest.stripLeading() : rest);
+    }
+
+    private void enter() {
+        if (++depth > DEPTH_MAX) {
+            throw new IllegalArgumentException("the template is nested deeper than " + DEPTH_MAX);
+        }
+    }
+
+    private static void write(String text, Scope scope, StringBuilder out) {
+        scope.budget.spend(text.length() + 1L);
+        out.append(text);
     }
 
     private List<Part> block() {
         List<Part> block = new ArrayList<>();
         while (true) {
             String text = texts.get(next);
-            block.add((scope, out) -> out.append(text));
+            block.add((scope, out) -> write(text, scope, out));
             if (next == actions.size()) {
                 closing = "";
                 return block;
@@ -169,13 +207,14 @@ final class GoTemplate {
             default -> {
                 Pipeline pipeline = pipeline(action);
                 yield pipeline.variables.isEmpty()
-                        ? (scope, out) -> out.append(print(pipeline.in(scope)))
+                        ? (scope, out) -> write(print(JsonCost.measured(pipeline.in(scope), scope.budget)), scope, out)
                         : (scope, out) -> pipeline.in(scope);
             }
         };
     }
 
     private Part control(String word, String condition) {
+        enter();
         Pipeline pipeline = pipeline(condition);
         List<Part> body = block();
         List<Part> otherwise = List.of();
@@ -188,6 +227,7 @@ final class GoTemplate {
         if (closing.isEmpty()) {
             throw new IllegalArgumentException("{{" + word + "}} has no {{end}}");
         }
+        depth--;
         List<Part> other = otherwise;
         return (scope, out) -> {
             Scope inner = scope.inner(scope.dot);
@@ -207,6 +247,8 @@ final class GoTemplate {
 
     private static void repeat(List<String> variables, JsonNode list, List<Part> body, Scope scope,
             StringBuilder out) {
+        scope.budget.spend((long) STEP_WORK * list.size());
+        list.propertyNames().forEach(key -> scope.budget.spend(key.length()));
         List<JsonNode> keys = new ArrayList<>();
         if (list.isObject()) {
             list.propertyNames().stream().sorted().forEach(key -> keys.add(JsonNodeFactory.instance.stringNode(key)));
@@ -261,11 +303,15 @@ final class GoTemplate {
     }
 
     private Value commands() {
+        int outerDepth = depth;
+        enter();
         Value value = command(null);
         while (at < tokens.size() && tokens.get(at).equals("|")) {
             at++;
+            enter();
             value = command(value);
         }
+        depth = outerDepth;
         return value;
     }
 
@@ -295,7 +341,12 @@ final class GoTemplate {
             if (function == null) {
                 throw new IllegalArgumentException("function \"" + first + "\" is not known here");
             }
-            return function.call(arguments.stream().map(argument -> argument.in(scope)).toList());
+            scope.budget.spend(STEP_WORK + arguments.size());
+            List<JsonNode> values = new ArrayList<>(arguments.size());
+            for (Value argument : arguments) {
+                values.add(argument.in(scope));
+            }
+            return function.call(values, scope.budget);
         };
     }
 
@@ -313,15 +364,15 @@ final class GoTemplate {
             at++;
             boolean hasField = at < tokens.size() && joined.get(at) && tokens.get(at).startsWith(".");
             String path = hasField ? tokens.get(at++) : "";
-            return scope -> field(value.in(scope), path);
+            return scope -> field(value.in(scope), path, scope);
         }
         if (first == '.') {
-            return scope -> field(scope.dot, token);
+            return scope -> field(scope.dot, token, scope);
         }
         if (first == '$') {
             int point = token.indexOf('.');
             String name = point < 0 ? token : token.substring(0, point);
-            return scope -> field(scope.get(name), token.substring(name.length()));
+            return scope -> field(scope.get(name), token.substring(name.length()), scope);
         }
         if (token.matches("[A-Za-z_]\\w*") && !token.matches("true|false|nil")) {
             at--;
@@ -329,8 +380,9 @@ final class GoTemplate {
             if (constant != null) {
                 at++;
                 return scope -> {
+                    scope.budget.spend(STEP_WORK);
                     Function function = scope.functions.named(token);
-                    return function == null ? NullNode.getInstance() : function.call(List.of());
+                    return function == null ? NullNode.getInstance() : function.call(List.of(), scope.budget);
                 };
             }
             throw new IllegalArgumentException("function \"" + token + "\" is not supported");
@@ -344,13 +396,17 @@ final class GoTemplate {
             return JsonNodeFactory.instance.stringNode(token.substring(1, token.length() - 1));
         }
         try {
+            if (!token.startsWith("\"") && token.length() > NUMBER_LENGTH_MAX) {
+                throw new IllegalArgumentException("too many digits");
+            }
             return JsonMapper.shared().readTree(token.equals("nil") ? "null" : token);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("unexpected \"" + token + "\"", e);
         }
     }
 
-    private static JsonNode field(JsonNode value, String path) {
+    private static JsonNode field(JsonNode value, String path, Scope scope) {
+        scope.budget.spend(path.length() + 1L);
         JsonNode found = value;
         for (String name : path.split("\\.")) {
             if (!name.isEmpty()) {
@@ -367,8 +423,10 @@ final class GoTemplate {
         if (value.isContainer()) {
             return !value.isEmpty();
         }
-        return !value.isMissingNode() && !value.isNull() && !value.asString("").isEmpty()
-                && !(value.isBoolean() && !value.asBoolean()) && !(value.isNumber() && value.asDouble() == 0);
+        if (value.isNumber()) {
+            return value.numberValue().doubleValue() != 0;
+        }
+        return value.isBoolean() ? value.booleanValue() : !value.stringValue("").isEmpty();
     }
 
     /** A value as it stands in the text. */

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -13,8 +12,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.control.client.PatchType;
+import io.myriad.hollow.jq.JsonQuery;
 
 /**
  * One stage in the life of pods or nodes.
@@ -36,7 +37,7 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
      * @param fallback that of the others
      * @param from finds their own; null if they have none
      */
-    record Setting(long fallback, @Nullable Function<JsonNode, List<JsonNode>> from) {}
+    record Setting(long fallback, @Nullable JsonQuery from) {}
 
     /** Something that a stage does to an object. */
     sealed interface Step {}
@@ -75,10 +76,20 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
      * @param root the field of the object that the template describes, or empty for the whole
      */
     record Patch(String subresource, String root, PatchType type, GoTemplate template) implements Step {
-        /** What the template makes of an object. */
+        /**
+         * What the template makes of an object.
+         *
+         * @throws IllegalArgumentException if that is no patch, or the template fails
+         * @throws LimitException if the template exceeds a limit
+         */
         JsonNode body(JsonNode object, GoTemplate.Functions functions) {
             byte[] yaml = template.render(object, functions).getBytes(StandardCharsets.UTF_8);
-            List<JsonNode> documents = YamlReader.readAll(yaml);
+            List<JsonNode> documents;
+            try {
+                documents = YamlReader.readAll(yaml);
+            } catch (StatusException e) {
+                throw new IllegalArgumentException("the template's result is not YAML: " + e.getMessage(), e);
+            }
             JsonNode described = documents.isEmpty() ? JsonNodeFactory.instance.objectNode() : documents.getFirst();
             if (root.isEmpty()) {
                 return described;
@@ -87,7 +98,10 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
                 return JsonNodeFactory.instance.objectNode().set(root, described);
             }
             for (JsonNode operation : described) {
-                ((ObjectNode) operation).put("path", "/" + root + operation.path("path").asString(""));
+                if (!(operation instanceof ObjectNode fields)) {
+                    throw new IllegalArgumentException("a JSON patch must be a list of operations");
+                }
+                fields.put("path", "/" + root + operation.path("path").asString(""));
             }
             return described;
         }

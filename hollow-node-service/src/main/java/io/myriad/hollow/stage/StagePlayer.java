@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -36,6 +37,7 @@ import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.program.LimitException;
 
 /**
  * Moves pods or nodes from stage to stage, as KWOK does: whenever an object changes, the stages are matched anew, and the
@@ -56,9 +58,11 @@ public final class StagePlayer implements AutoCloseable {
     private final SimulatedNetwork network;
     private final InstantSource clock;
     private final Map<ObjectKey, Future<?>> waiting = new ConcurrentHashMap<>();
+    /** The newest state of the objects for which a stage has yet to be chosen. */
+    private final Map<ObjectKey, ObjectNode> unmatched = new ConcurrentHashMap<>();
     private final Semaphore plays = new Semaphore(PLAYS_MAX);
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
-            Thread.ofPlatform().daemon().name("stages").factory());
+            Thread.ofPlatform().daemon().name("stages").factory(), new ThreadPoolExecutor.DiscardPolicy());
     private final ExecutorService players = Executors.newVirtualThreadPerTaskExecutor();
 
     /**
@@ -98,7 +102,8 @@ public final class StagePlayer implements AutoCloseable {
             @Override
             public void deleted(ObjectKey key, ObjectNode last) {
                 network.release(node(last), address(last));
-                cancel(waiting.remove(key));
+                unmatched.remove(key);
+                timer.execute(() -> cancel(waiting.remove(key)));
             }
         });
         informers.start();
@@ -114,14 +119,37 @@ public final class StagePlayer implements AutoCloseable {
         return object.path("status").path("podIP").asString("");
     }
 
-    /** Chooses anew what comes next for an object. */
+    /** Has the next stage of an object chosen anew, on the player's own thread. */
     void changed(ObjectKey key, ObjectNode object) {
-        Stage stage = stages.next(object);
-        if (stage != null) {
-            planAfter(stages.delay(stage, object, clock.instant()), key, object, stage);
-        } else {
-            cancel(waiting.remove(key));
+        if (unmatched.put(key, object) == null) {
+            timer.execute(() -> choose(key));
         }
+    }
+
+    private void choose(ObjectKey key) {
+        ObjectNode object = unmatched.remove(key);
+        if (object == null) {
+            return;
+        }
+        cancel(waiting.remove(key));
+        try {
+            Stage stage = stages.next(object);
+            if (stage != null) {
+                planAfter(stages.delay(stage, object, clock.instant()), key, object, stage);
+            }
+        } catch (RuntimeException | Error e) {
+            failed("choose a stage", key, object, e);
+        }
+    }
+
+    /** The object stays as it is until it changes. */
+    private void failed(String what, ObjectKey key, ObjectNode object, Throwable error) {
+        boolean expected = error instanceof LimitException || error instanceof IllegalArgumentException
+                || error instanceof StatusException;
+        String cause = expected ? String.valueOf(error.getMessage()) : error.toString();
+        log.warn("Failed to {} of {} {}: {}", what, kind, key, cause, expected ? null : error);
+        events.record(new Event(ObjectReference.of("v1", kind, object), null, true, "StageFailed", "",
+                "Failed to " + what + ": " + cause));
     }
 
     private void planAfter(long millis, ObjectKey key, ObjectNode object, Stage stage) {
@@ -147,12 +175,12 @@ public final class StagePlayer implements AutoCloseable {
             }
         } catch (StatusException e) {
             if (e.status().reason() != StatusReason.NOT_FOUND) {
-                log.warn("Failed to play stage {} of {} {}: {}", stage.name(), kind, key, e.getMessage());
+                failed("play stage " + stage.name(), key, object, e);
             }
         } catch (TransportException e) {
             planAfter(RETRY_MILLIS, key, object, stage);
-        } catch (RuntimeException e) {
-            log.warn("Failed to play stage {} of {} {}", stage.name(), kind, key, e);
+        } catch (RuntimeException | Error e) {
+            failed("play stage " + stage.name(), key, object, e);
         } finally {
             plays.release();
         }

@@ -3,7 +3,6 @@ package io.myriad.hollow.stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.control.client.PatchType;
 import io.myriad.hollow.core.KnownFields;
+import io.myriad.hollow.jq.JsonQuery;
 
 /** Reads a {@link Stage} as KWOK defines it. What has no effect here is refused. */
 public final class StageReader {
@@ -71,13 +71,13 @@ public final class StageReader {
                 object.has(from) ? expression(object.path(from), at + "." + from) : null);
     }
 
-    private static Function<JsonNode, List<JsonNode>> expression(JsonNode from, String at) {
+    private static JsonQuery expression(JsonNode from, String at) {
         KnownFields.require(from, at, "expressionFrom", "jq");
         String text = from.path("expressionFrom").asString(from.path("jq").path("expression").asString(""));
         return query(text, at);
     }
 
-    private static Function<JsonNode, List<JsonNode>> query(String text, String at) {
+    private static JsonQuery query(String text, String at) {
         try {
             return JsonQuery.parse(text);
         } catch (IllegalArgumentException e) {
@@ -98,7 +98,8 @@ public final class StageReader {
         for (String field : List.of("labels", "annotations")) {
             String match = field.equals("labels") ? "matchLabels" : "matchAnnotations";
             selector.path(match).forEachEntry((key, value) -> conditions
-                    .add(object -> value.equals(object.path("metadata").path(field).path(key))));
+                    .add(object -> value.asString("")
+                            .equals(object.path("metadata").path(field).path(key).stringValue(null))));
         }
         int index = 0;
         for (JsonNode expression : selector.path("matchExpressions")) {
@@ -110,7 +111,7 @@ public final class StageReader {
     private static Predicate<JsonNode> requirement(JsonNode expression, String at) {
         KnownFields.require(expression, at, "key", "operator", "values", "jq");
         JsonNode requirement = expression.has("jq") ? expression.path("jq") : expression;
-        Function<JsonNode, List<JsonNode>> key = query(requirement.path("key").asString(""), at + ".key");
+        JsonQuery key = query(requirement.path("key").asString(""), at + ".key");
         List<String> values = requirement.path("values").valueStream().map(value -> value.asString("")).toList();
         Predicate<JsonNode> isIn = object -> key.apply(object).stream()
                 .anyMatch(found -> values.contains(found.asString("")));

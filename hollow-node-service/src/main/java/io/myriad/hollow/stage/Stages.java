@@ -8,12 +8,16 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
 
 /** The stages of one kind of object, and the choice among them. */
 record Stages(List<Stage> all, RandomGenerator random) {
+    /** Objects may have any weight or delay; larger ones count as this, so that no sum overflows. */
+    private static final long NUMBER_MAX = 1L << 40;
+
     /** The stage that an object comes to next: by weight where several are possible, null if there is none. */
     @Nullable
     Stage next(JsonNode object) {
@@ -21,7 +25,8 @@ record Stages(List<Stage> all, RandomGenerator random) {
         if (possible.size() < 2) {
             return possible.isEmpty() ? null : possible.getFirst();
         }
-        long[] weights = possible.stream().mapToLong(stage -> Math.max(0, weight(stage, object))).toArray();
+        long[] weights = possible.stream().mapToLong(stage -> Math.clamp(weight(stage, object), 0, NUMBER_MAX))
+                .toArray();
         long total = 0;
         for (long weight : weights) {
             total += weight;
@@ -40,7 +45,7 @@ record Stages(List<Stage> all, RandomGenerator random) {
     private static long weight(Stage stage, JsonNode object) {
         JsonNode own = own(stage.weight(), object);
         if (own.isNumber()) {
-            return own.asLong();
+            return own.numberValue().longValue();
         }
         try {
             return own.isString() ? Long.parseLong(own.asString()) : stage.weight().fallback();
@@ -51,12 +56,12 @@ record Stages(List<Stage> all, RandomGenerator random) {
 
     /** How long an object waits for a stage, in milliseconds. */
     long delay(Stage stage, JsonNode object, Instant now) {
-        long delay = duration(stage.delay(), object, now);
+        long delay = Math.clamp(duration(stage.delay(), object, now), -NUMBER_MAX, NUMBER_MAX);
         Stage.Setting jitter = stage.jitter();
         if (jitter == null) {
             return Math.max(0, delay);
         }
-        long longest = duration(jitter, object, now);
+        long longest = Math.min(duration(jitter, object, now), NUMBER_MAX);
         return Math.max(0, longest <= delay ? longest : delay + random.nextLong(longest - delay));
     }
 
@@ -78,6 +83,7 @@ record Stages(List<Stage> all, RandomGenerator random) {
     }
 
     private static JsonNode own(Stage.Setting setting, JsonNode object) {
-        return JsonQuery.first(setting.from() == null ? List.of() : setting.from().apply(object));
+        List<JsonNode> found = setting.from() == null ? List.of() : setting.from().apply(object);
+        return found.isEmpty() ? MissingNode.getInstance() : found.getFirst();
     }
 }

@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.value.Timestamps;
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.JsonCost;
 
 /** The functions of a stage's templates: those of Go, and those that KWOK adds for pods and nodes. */
 final class TemplateFunctions implements GoTemplate.Functions {
@@ -65,18 +68,18 @@ final class TemplateFunctions implements GoTemplate.Functions {
     /** @param node the node that a template is for, or whose pod it is for */
     TemplateFunctions(InstantSource clock, String node, Network network) {
         addGeneral();
-        functions.put("Now", arguments -> text(Timestamps.formatMicro(clock.instant())));
-        functions.put("Version", arguments -> text("myriad"));
-        functions.put("NodeConditions", arguments -> CONDITIONS);
-        functions.put("NodeName", arguments -> text(node));
-        functions.put("NodePort", arguments -> JsonNodeFactory.instance.numberNode(network.kubeletPort()));
-        functions.put("NodeIP", arguments -> text(network.ofNode(node)));
-        functions.put("NodeIPWith", arguments -> text(network.ofNode(argument(arguments, 0).asString(""))));
-        functions.put("NodeIPsWith", arguments -> JsonNodeFactory.instance.arrayNode()
+        add("Now", arguments -> text(Timestamps.formatMicro(clock.instant())));
+        add("Version", arguments -> text("myriad"));
+        add("NodeConditions", arguments -> CONDITIONS);
+        add("NodeName", arguments -> text(node));
+        add("NodePort", arguments -> JsonNodeFactory.instance.numberNode(network.kubeletPort()));
+        add("NodeIP", arguments -> text(network.ofNode(node)));
+        add("NodeIPWith", arguments -> text(network.ofNode(argument(arguments, 0).asString(""))));
+        add("NodeIPsWith", arguments -> JsonNodeFactory.instance.arrayNode()
                 .add(network.ofNode(argument(arguments, 0).asString(""))));
-        functions.put("PodIP", arguments -> text(network.ofPod()));
-        functions.put("PodIPWith", arguments -> text(podAddress(arguments, network)));
-        functions.put("PodIPsWith",
+        add("PodIP", arguments -> text(network.ofPod()));
+        add("PodIPWith", arguments -> text(podAddress(arguments, network)));
+        add("PodIPsWith",
                 arguments -> JsonNodeFactory.instance.arrayNode().add(podAddress(arguments, network)));
     }
 
@@ -88,28 +91,46 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     private void addGeneral() {
-        functions.put("or", arguments -> arguments.stream().filter(GoTemplate::isTrue).findFirst()
-                .orElseGet(arguments::getLast));
-        functions.put("and", arguments -> arguments.stream().filter(one -> !GoTemplate.isTrue(one)).findFirst()
-                .orElseGet(arguments::getLast));
-        functions.put("not", arguments -> BooleanNode.valueOf(!GoTemplate.isTrue(argument(arguments, 0))));
-        functions.put("eq", arguments -> BooleanNode.valueOf(arguments.stream().skip(1)
+        add("or", arguments -> arguments.stream().filter(GoTemplate::isTrue).findFirst()
+                .orElseGet(() -> argument(arguments, arguments.size() - 1)));
+        add("and", arguments -> arguments.stream().filter(one -> !GoTemplate.isTrue(one)).findFirst()
+                .orElseGet(() -> argument(arguments, arguments.size() - 1)));
+        add("not", arguments -> BooleanNode.valueOf(!GoTemplate.isTrue(argument(arguments, 0))));
+        deep("eq", arguments -> BooleanNode.valueOf(arguments.stream().skip(1)
                 .anyMatch(other -> isEqual(argument(arguments, 0), other))));
-        functions.put("ne",
+        deep("ne",
                 arguments -> BooleanNode.valueOf(!isEqual(argument(arguments, 0), argument(arguments, 1))));
-        functions.put("lt", arguments -> BooleanNode.valueOf(compare(arguments) < 0));
-        functions.put("le", arguments -> BooleanNode.valueOf(compare(arguments) <= 0));
-        functions.put("gt", arguments -> BooleanNode.valueOf(compare(arguments) > 0));
-        functions.put("ge", arguments -> BooleanNode.valueOf(compare(arguments) >= 0));
-        functions.put("len", arguments -> JsonNodeFactory.instance.numberNode(argument(arguments, 0).isString()
+        deep("lt", arguments -> BooleanNode.valueOf(compare(arguments) < 0));
+        deep("le", arguments -> BooleanNode.valueOf(compare(arguments) <= 0));
+        deep("gt", arguments -> BooleanNode.valueOf(compare(arguments) > 0));
+        deep("ge", arguments -> BooleanNode.valueOf(compare(arguments) >= 0));
+        add("len", arguments -> JsonNodeFactory.instance.numberNode(argument(arguments, 0).isString()
                 ? argument(arguments, 0).asString().length()
                 : argument(arguments, 0).size()));
-        functions.put("index", TemplateFunctions::index);
+        add("index", TemplateFunctions::index);
         functions.put("printf", TemplateFunctions::printf);
-        functions.put("dict", TemplateFunctions::dict);
-        functions.put("default", arguments -> argument(arguments, GoTemplate.isTrue(argument(arguments, 1)) ? 1 : 0));
-        functions.put("Quote", arguments -> text(quote(argument(arguments, 0))));
+        deep("dict", TemplateFunctions::dict);
+        add("default", arguments -> argument(arguments, GoTemplate.isTrue(argument(arguments, 1)) ? 1 : 0));
+        deep("Quote", arguments -> text(quote(argument(arguments, 0))));
         functions.put("YAML", TemplateFunctions::yaml);
+    }
+
+    /** Adds a function that looks only at the top of its arguments. */
+    private void add(String name, Function<List<JsonNode>, JsonNode> function) {
+        functions.put(name, (arguments, budget) -> {
+            arguments.forEach(argument -> budget.spend(argument.stringValue("").length() / 16));
+            return function.apply(arguments);
+        });
+    }
+
+    /** Adds a function that compares, copies or keeps all of its arguments. */
+    private void deep(String name, Function<List<JsonNode>, JsonNode> function) {
+        functions.put(name, (arguments, budget) -> {
+            arguments.forEach(argument -> JsonCost.measured(argument, budget));
+            JsonNode result = function.apply(arguments);
+            budget.allocate(result.stringValue("").length() + 32L * result.size());
+            return result;
+        });
     }
 
     @Override
@@ -122,7 +143,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     private static JsonNode argument(List<JsonNode> arguments, int index) {
-        return index < arguments.size() ? arguments.get(index) : MissingNode.getInstance();
+        return index >= 0 && index < arguments.size() ? arguments.get(index) : MissingNode.getInstance();
     }
 
     private static boolean isEqual(JsonNode one, JsonNode other) {
@@ -141,13 +162,14 @@ final class TemplateFunctions implements GoTemplate.Functions {
 
     private static JsonNode index(List<JsonNode> arguments) {
         JsonNode found = argument(arguments, 0);
-        for (JsonNode key : arguments.subList(1, arguments.size())) {
-            found = key.isNumber() ? found.path(key.asInt()) : found.path(key.asString(""));
+        for (JsonNode key : arguments.subList(Math.min(1, arguments.size()), arguments.size())) {
+            found = key.isNumber() ? found.path(key.asInt(-1)) : found.path(key.asString(""));
         }
         return found;
     }
 
-    private static JsonNode printf(List<JsonNode> arguments) {
+    private static JsonNode printf(List<JsonNode> arguments, Budget budget) {
+        arguments.forEach(argument -> JsonCost.measured(argument, budget));
         StringBuilder out = new StringBuilder();
         String format = argument(arguments, 0).asString("");
         int next = 1;
@@ -165,6 +187,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
                 default -> throw new IllegalArgumentException("printf: %" + verb + " is not supported");
             }
         }
+        budget.allocate(out.length());
         return text(out.toString());
     }
 
@@ -177,9 +200,12 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     /** JSON is YAML. The second argument says how deep it stands below the line before. */
-    private static JsonNode yaml(List<JsonNode> arguments) {
+    private static JsonNode yaml(List<JsonNode> arguments, Budget budget) {
         int depth = argument(arguments, 1).asInt(0);
-        return text((depth > 0 ? "\n" + "  ".repeat(depth) : "") + argument(arguments, 0));
+        budget.allocate(2L * Math.max(0, depth));
+        String json = JsonCost.measured(argument(arguments, 0), budget).toString();
+        budget.allocate(json.length());
+        return text((depth > 0 ? "\n" + "  ".repeat(depth) : "") + json);
     }
 
     private static String quote(JsonNode value) {

@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import java.nio.charset.StandardCharsets;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,47 @@ class BehaviorRulesTest {
         assertThat(selects("ownerKinds: [Job]", "'ownerReferences':[{'kind':'Job'}]")).isTrue();
         assertThat(selects("ownerKinds: [Job]", "'ownerReferences':[{'kind':'ReplicaSet'}]")).isFalse();
         assertThat(selects("namespaces: [default], images: [other]", "")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"namespaces: ['def*']||true",
+            "namespaces: ['sh*']||false",
+            "images: [registry/app]||true", "images: ['*/app']||true", "images: [registry/ap]||false",
+            "ownerKinds: [job]|'ownerReferences':[{'kind':'Job'}]|true",
+            "ownerKinds: [statefulsets]|'ownerReferences':[{'kind':'StatefulSet'}]|true",
+            "ownerKinds: [Deployment]|'labels':{'pod-template-hash':'a'},'ownerReferences':[{'kind':'ReplicaSet'}]|true",
+            "ownerKinds: [Deployment]|'ownerReferences':[{'kind':'ReplicaSet'}]|false",
+            "ownerKinds: [CronJob]|'ownerReferences':[{'kind':'Job','name':'backup-29472480'}]|true",
+            "ownerKinds: [CronJob]|'ownerReferences':[{'kind':'Job','name':'backup-2'}]|false"})
+    void matchesAsPeopleMeanIt(String condition, @Nullable String metadata, boolean selected) {
+        assertThat(selects(condition, metadata == null ? "" : metadata)).isEqualTo(selected);
+        assertThat(rules("rules: [{" + condition + ", behavior: {}}]").warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nginx, nginx:1.27, true", "nginx, nginx@sha256:abc, true", "nginx:1, nginx:1@sha256:abc, true",
+            "nginx:latest, nginx, true", "nginx:*, nginx, true", "nginx:latest, nginx:1, false",
+            "nginx, docker.io/library/nginx:1, true", "docker.io/library/nginx, nginx:1, true",
+            "nginx, example.com/nginx, false", "nginx, nginx-proxy:1, false",
+            "localhost:5000/a, localhost:5000/a:V1, true",
+            "localhost, localhost:5000/a, false", "*:V1-*, a:V1-rc, true", "*/payment:2.*, shop/payment:2.1, true",
+            "*/app:*, app:1, false"})
+    void anImageMatchesHoweverItIsWritten(String pattern, String image, boolean matches) {
+        assertThat(ImageName.spellings(image).anyMatch(RuleField.IMAGES.glob(pattern)::matches)).isEqualTo(matches);
+        assertThat(RuleField.IMAGES.problem(pattern)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', value = {"{namespaces: [Shop]|rules[0].namespaces: \"Shop\"",
+            "{namespaces: ['shop.*']|rules[0].namespaces: \"shop.*\"", "{images: ['app:?']|rules[0].images: \"app:?\"",
+            "{images: ['app:']|rules[0].images", "{images: [App]|rules[0].images", "{images: ['']|rules[0].images",
+            "{images: [registry/]|rules[0].images", "{ownerKinds: [batch/Job]|rules[0].ownerKinds: \"batch/Job\"",
+            "{behavior: {}}, {images: [a]|rules[1]: matches no pod, because rules[0] comes first",
+            "{labelSelector: {matchLabels: {a: b}, matchExpressions: [{key: a, operator: DoesNotExist}]}"
+                    + "|rules[0].labelSelector"})
+    void warnsOfWhatCanMatchNothing(String rule, String warning) {
+        assertThat(rules("rules: [" + rule + ", behavior: {}}]").warnings()).singleElement().asString()
+                .startsWith(warning).contains("matches no pod");
     }
 
     @Test

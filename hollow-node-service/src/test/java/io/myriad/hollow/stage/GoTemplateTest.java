@@ -1,10 +1,15 @@
 package io.myriad.hollow.stage;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.hollow.program.LimitException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +19,7 @@ class GoTemplateTest {
             .readTree("{\"name\": \"web\", \"none\": null, \"count\": 3, \"items\": [{\"n\": \"a\"}, {\"n\": \"b\"}],"
                     + "\"labels\": {\"z\": \"1\", \"app/x\": \"2\"}}");
 
-    private static String render(String template) {
+    static String render(String template) {
         return GoTemplate.parse(template, TemplateFunctions.NAMES).render(DATA, TemplateFunctions.NAMES);
     }
 
@@ -34,6 +39,28 @@ class GoTemplateTest {
             "{{ YAML .labels }}~{\"z\":\"1\",\"app/x\":\"2\"}"})
     void rendersAsGoDoes(String template, String text) {
         assertThat(render(template)).isEqualTo(text);
+    }
+
+    @Test
+    void namesTheLimitOnNesting() {
+        assertThatThrownBy(() -> render("{{ " + "(".repeat(20_000) + "1" + ")".repeat(20_000) + " }}"))
+                .hasMessage("the template is nested deeper than 200");
+        assertThatThrownBy(() -> render("{{ if 1 }}".repeat(20_000) + "{{ end }}".repeat(20_000)))
+                .hasMessage("the template is nested deeper than 200");
+    }
+
+    /** Each would run for days, or fill the heap. */
+    static List<String> costly() {
+        return List.of("{{ range $.items }}".repeat(60) + "{{ end }}".repeat(60),
+                "{{ $x := .name }}" + "{{ $x = printf \"%s%s\" $x $x }}".repeat(60),
+                "{{ $x := . }}" + "{{ $x = dict \"a\" $x \"b\" $x }}".repeat(60) + "{{ $x }}",
+                "{{ .name" + " | Quote".repeat(60) + " }}", "{{ YAML .name 1000000000 }}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("costly")
+    void stopsAtALimit(String template) {
+        assertThatThrownBy(() -> render(template)).isInstanceOf(LimitException.class);
     }
 
     @Test

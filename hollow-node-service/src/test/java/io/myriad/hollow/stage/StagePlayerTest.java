@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,6 +40,7 @@ class StagePlayerTest {
     private static final ObjectKey WEB = new ObjectKey("default", "web");
 
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+    private final AtomicBoolean clockFails = new AtomicBoolean();
     private HttpServer server;
     private ApiClient client;
     private EventRecorder events;
@@ -85,7 +88,12 @@ class StagePlayerTest {
                 .toList();
         return new StagePlayer("Pod", stages, client, events,
                 new SimulatedNetwork(new NodeProfile("node-", 1, 1, 110, 40, 1, 1, 1, false, "127.0.0.1", 10250), 3),
-                InstantSource.system(),
+                () -> {
+                    if (clockFails.getAndSet(false)) {
+                        throw new StackOverflowError("on purpose");
+                    }
+                    return Instant.now();
+                },
                 new Random(1));
     }
 
@@ -104,6 +112,22 @@ class StagePlayerTest {
                     + "{\"status\":{\"podIP\":\"10.128.1.2\"}}");
             player.changed(WEB, pod("'phase':'Running'"));
             assertThat(request()).startsWith("DELETE /api/v1/namespaces/default/pods/web ").contains("\"uid\":\"u\"");
+        }
+    }
+
+    @Test
+    void anObjectWhoseStageFailsGetsAnEventAndThePlayerGoesOn() throws InterruptedException {
+        try (StagePlayer player = player("""
+                selector: {matchExpressions: [{key: .status.phase, operator: DoesNotExist}]},
+                next: {statusTemplate: "a: {{ YAML . 1000000000 }}"}""", """
+                selector: {matchExpressions: [{key: .status.phase, operator: Exists}]}, next: {delete: true}""")) {
+            clockFails.set(true);
+            player.changed(WEB, pod(""));
+            assertThat(request()).endsWith("events Failed to choose a stage: java.lang.StackOverflowError: on purpose");
+            player.changed(WEB, pod(""));
+            assertThat(request()).endsWith("events Failed to play stage s: exceeded the work limit of 2000000 steps");
+            player.changed(WEB, pod("'phase':'Running'"));
+            assertThat(request()).startsWith("DELETE ");
         }
     }
 

@@ -129,7 +129,7 @@ class StageTest {
             "next: {statusPatchAs: {username: a}}|spec.next.statusPatchAs: unknown field",
             "selector: {matchExpressions: [{cel: {expression: a}}]}|spec.selector.matchExpressions[0].cel: unknown field",
             "selector: {matchExpressions: [{key: .a, operator: Has}]}|spec.selector.matchExpressions[0].operator: must be",
-            "weightFrom: {expressionFrom: length}|spec.weightFrom: jq expression \"length\" is not supported",
+            "weightFrom: {expressionFrom: input}|spec.weightFrom: jq expression \"input\" is not supported",
             "steps: [{apply: {template: a}}]|spec.steps[0].apply: unknown field"})
     void namesWhatHasNoEffect(String spec, String problem) {
         assertThatThrownBy(() -> stage("s", spec)).isInstanceOf(IllegalArgumentException.class)

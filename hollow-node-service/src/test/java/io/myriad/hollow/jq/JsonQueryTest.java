@@ -1,17 +1,27 @@
-package io.myriad.hollow.stage;
+package io.myriad.hollow.jq;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import io.myriad.hollow.program.LimitException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class JsonQueryTest {
-    private static final JsonNode POD = JsonMapper.shared().readTree("""
+    static final JsonNode POD = JsonMapper.shared().readTree("""
             {"metadata": {"labels": {"a.b/c": "x"}, "finalizers": []},
              "status": {"phase": "Running", "reason": null, "conditions": [
                {"type": "Ready", "status": "False", "count": 2}, {"type": "Other", "status": "True"}]}}""");
@@ -26,13 +36,36 @@ class JsonQueryTest {
         assertThat(JsonQuery.parse(expression).apply(POD).toString().replace(", ", ",")).isEqualTo(found);
     }
 
+    /** An expression, and what jq 1.6 prints for it without nulls. */
+    static Stream<List<String>> recorded() throws IOException {
+        try (InputStream file = JsonQueryTest.class.getResourceAsStream("queries.cases")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines()
+                    .map(line -> List.of(line.split("\t")));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void answersAsJqDoes(List<String> recorded) {
+        assertThat(JsonNodeFactory.instance.arrayNode().addAll(JsonQuery.parse(recorded.getFirst()).apply(POD)))
+                .hasToString(recorded.getLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" | (.,.)", " | [.,.]", " | {a:.,b:.}", " | tojson + tojson"})
+    void whatDoublesIsStopped(String step) {
+        JsonQuery query = JsonQuery.parse("." + step.repeat(60));
+        assertThatThrownBy(() -> query.apply(POD)).isInstanceOf(LimitException.class);
+    }
+
     @Test
     void aPointIsTheValueItself() {
         assertThat(JsonQuery.parse(".").apply(POD)).containsExactly(POD);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "status", ".a | length", ".a + 1", ".a[", "select(.a", ".a..b", ".a // 1"})
+    @ValueSource(strings = {"", "status", ".a[", "select(.a", ".a..b", "def f: f; f", ".a = 1", "$x", "range(9)",
+            "env"})
     void refusesTheRest(String expression) {
         assertThatThrownBy(() -> JsonQuery.parse(expression)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("jq expression \"" + expression + "\" is not supported");

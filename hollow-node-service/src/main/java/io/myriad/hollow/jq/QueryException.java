@@ -1,0 +1,10 @@
+package io.myriad.hollow.jq;
+
+/** An error that an expression raises for its input, such as adding a number to a string. */
+final class QueryException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    QueryException(String message) {
+        super(message, null, false, false);
+    }
+}
