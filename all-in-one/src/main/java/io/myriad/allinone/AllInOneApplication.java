@@ -1,143 +1,108 @@
 package io.myriad.allinone;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.apiserver.ApiserverApplication;
-import io.myriad.controller.ControllerApplication;
-import io.myriad.hollow.HollowNodeApplication;
 import io.myriad.management.HeapSizer;
-import io.myriad.management.PreparedService;
 import io.myriad.metrics.HeapShare;
-import io.myriad.scheduler.SchedulerApplication;
-import io.myriad.store.StoreApplication;
 
 /**
- * All services in one process: {@code --arguments=FILE} says which and with which flags ({@link Arguments}).
+ * All services in one process: {@code --arguments=FILE} says which and with which flags ({@link ArgumentsFile}). When the
+ * file changes, the services that have changed in it are restarted, stopped or added.
  *
- * <p>
- * The file need not be there yet when the process starts: the command prepares the rest while the JVM starts.
- * When the file changes later, what has changed in it is started anew, stopped or added. What runs is reported in
- * {@code FILE.applied}, as the file's generation; what did not start, and ended the process, in {@code FILE.failed}.
+ * <p>A service that fails to start is retried with a backoff while the others keep running. The process exits if no service
+ * runs, or with {@code --exit-on-failure} at the first failure.
  */
 public final class AllInOneApplication {
     private static final Logger log = LoggerFactory.getLogger(AllInOneApplication.class);
     private static final String ARGUMENTS_FLAG = "--arguments=";
-    /** The file is there within a second, or the command that writes it has ended. */
-    private static final Duration ARGUMENTS_LIMIT = Duration.ofSeconds(60);
-    private static final Duration FIRST_POLL_INTERVAL = Duration.ofMillis(5);
+    private static final String EXIT_FLAG = "--exit-on-failure";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final long FIRST_RETRY_SECONDS = 1;
+    private static final long LONGEST_RETRY_SECONDS = 30;
 
-    private static final List<ServiceDefinition> SERVICES = List.of(
-            service("store", List.of(), StoreApplication::prepare),
-            service("apiserver", List.of("store"), ApiserverApplication::prepare),
-            service("controller", List.of("apiserver"), ControllerApplication::prepare),
-            service("scheduler", List.of("apiserver"), SchedulerApplication::prepare),
-            service("hollow-nodes", List.of("apiserver"), HollowNodeApplication::prepare));
+    private final ArgumentsFile file;
+    private final ServiceGroup services;
+    private final boolean exitOnFailure;
 
-    private AllInOneApplication() {}
-
-    private interface ContextMaker {
-        PreparedService prepare(String... arguments);
+    AllInOneApplication(ArgumentsFile file, ServiceGroup services, boolean exitOnFailure) {
+        this.file = file;
+        this.services = services;
+        this.exitOnFailure = exitOnFailure;
     }
 
     /** Runs until the process is asked to end; then every service stops before those that it needs. */
     public static void main(String... arguments) {
-        if (arguments.length != 1 || !arguments[0].startsWith(ARGUMENTS_FLAG)) {
-            System.err.println("all-in-one: expects exactly one argument, " + ARGUMENTS_FLAG + "FILE");
+        boolean exitOnFailure = arguments.length == 2 && List.of(arguments).getLast().equals(EXIT_FLAG);
+        if (arguments.length != (exitOnFailure ? 2 : 1) || !arguments[0].startsWith(ARGUMENTS_FLAG)) {
+            System.err.println("all-in-one: expects " + ARGUMENTS_FLAG + "FILE [" + EXIT_FLAG + "]");
             System.exit(1);
         }
         HeapShare.shareAmongServices();
         HeapSizer.start();
-        Path file = Path.of(arguments[0].substring(ARGUMENTS_FLAG.length()));
-        ServiceGroup siblings = new ServiceGroup(SERVICES, name -> {
+        Path path = Path.of(arguments[0].substring(ARGUMENTS_FLAG.length()));
+        ServiceGroup services = new ServiceGroup(Services.ALL, name -> {
             log.error("Service {} stopped unexpectedly, exiting for restart", name);
             // Not on this thread: it is the one that closes the service's context.
             new Thread(() -> System.exit(1), "exit").start();
         });
-        Runtime.getRuntime().addShutdownHook(new Thread(siblings::close, "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(services::close, "shutdown"));
         try {
-            run(file, siblings);
+            new AllInOneApplication(new ArgumentsFile(path), services, exitOnFailure).run();
         } catch (ServiceStartException e) {
             log.debug("failed", e);
-            siblings.close();
+            services.close();
             // Last of all, for the last line of a log is what its reader sees first.
             log.error("{}", e.getMessage());
             System.exit(1);
         } catch (IOException | InterruptedException e) {
-            log.error("Failed to read {}", file, e);
+            log.error("Failed to read {}", path, e);
             System.exit(1);
         }
     }
 
-    private static void run(Path file, ServiceGroup siblings)
-            throws ServiceStartException, IOException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + ARGUMENTS_LIMIT.toNanos();
-        while (!Files.exists(file)) {
-            if (System.nanoTime() > deadlineNanos) {
-                throw new ServiceStartException(file + " was not created within " + ARGUMENTS_LIMIT.toSeconds() + " s");
-            }
-            Thread.sleep(FIRST_POLL_INTERVAL);
-        }
+    /** Follows the file until the thread is interrupted, or until a failure that ends the process. */
+    void run() throws ServiceStartException, IOException, InterruptedException {
+        file.await();
         String applied = "";
+        long retrySeconds = 0; // none: all services run
+        long retryNanos = 0;
         while (true) {
-            String text = read(file, applied);
-            if (!text.equals(applied)) {
-                Arguments arguments = Arguments.parse(text);
-                try {
-                    siblings.apply(arguments);
-                } catch (ServiceStartException e) {
-                    report(file, ".failed", String.valueOf(e.getMessage()));
-                    throw e;
-                }
+            // That the file was removed is no request to stop everything.
+            String text = file.read().orElse(applied);
+            boolean changed = !text.equals(applied);
+            if (changed || retrySeconds > 0 && System.nanoTime() - retryNanos >= 0) {
+                retrySeconds = apply(Arguments.parse(text))
+                        ? 0
+                        : Math.clamp(changed ? 0 : 2 * retrySeconds, FIRST_RETRY_SECONDS, LONGEST_RETRY_SECONDS);
+                retryNanos = System.nanoTime() + Duration.ofSeconds(retrySeconds).toNanos();
                 applied = text;
-                report(file, ".applied", Integer.toString(arguments.generation()));
-                log.info("Running generation {}: {}", arguments.generation(),
-                        String.join(", ", arguments.sections().keySet()));
             }
             Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    /** The file's text; what was applied, if somebody has removed it: that is no wish to stop everything. */
-    private static String read(Path file, String applied) throws IOException {
+    /** Returns whether all services run. */
+    private boolean apply(Arguments arguments) throws ServiceStartException, IOException, InterruptedException {
         try {
-            return Files.readString(file);
-        } catch (NoSuchFileException e) {
-            return applied;
+            services.apply(arguments);
+        } catch (ServiceStartException e) {
+            file.report(arguments.generation(), Optional.of(String.valueOf(e.getMessage())));
+            if (exitOnFailure || services.isEmpty()) {
+                throw e;
+            }
+            log.debug("failed", e);
+            log.error("{}; retrying while the other services keep running", e.getMessage());
+            return false;
         }
-    }
-
-    private static void report(Path file, String suffix, String text) throws IOException {
-        Path report = file.resolveSibling(file.getFileName() + suffix);
-        Path temporary = file.resolveSibling(file.getFileName() + suffix + ".new");
-        Files.writeString(temporary, text + "\n");
-        Files.move(temporary, report, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static ServiceDefinition service(String name, List<String> dependencies, ContextMaker maker) {
-        return new ServiceDefinition(name, dependencies, flags -> {
-            PreparedService prepared = maker.prepare(flags.toArray(String[]::new));
-            return new ServiceDefinition.Instance() {
-                @Override
-                public void start(Runnable onClosed) {
-                    prepared.start();
-                    prepared.onClosed(onClosed);
-                }
-
-                @Override
-                public void close() {
-                    prepared.close();
-                }
-            };
-        });
+        file.report(arguments.generation(), Optional.empty());
+        log.info("Running generation {}: {}", arguments.generation(), String.join(", ", arguments.sections().keySet()));
+        return true;
     }
 }

@@ -29,5 +29,8 @@ record ServiceDefinition(String name, List<String> dependencies, Factory factory
          * @param onClosed called when it has run and has been closed
          */
         void start(Runnable onClosed);
+
+        @Override
+        void close();
     }
 }

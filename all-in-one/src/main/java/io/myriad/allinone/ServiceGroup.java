@@ -1,5 +1,6 @@
 package io.myriad.allinone;
 
+import io.myriad.management.ServiceApplication;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class ServiceGroup {
     /**
      * Makes what runs be what is asked for, and returns when it runs.
      *
-     * @throws ServiceStartException if a service does not start; the others may or may not run then
+     * @throws ServiceStartException if a service does not start; those that do not depend on it run then
      */
     void apply(Arguments arguments) throws ServiceStartException, InterruptedException {
         Set<String> known = Set.copyOf(table.stream().map(ServiceDefinition::name).toList());
@@ -72,6 +73,11 @@ final class ServiceGroup {
             }
         }
         await(starts);
+    }
+
+    /** Whether no service runs. */
+    boolean isEmpty() {
+        return running.isEmpty();
     }
 
     /** Completes when all of these have started that are starting. */
@@ -142,7 +148,7 @@ final class ServiceGroup {
             } catch (java.util.concurrent.ExecutionException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (first == null) {
-                    first = new ServiceStartException(start.getKey() + " failed to start: " + cause.getMessage(),
+                    first = new ServiceStartException(start.getKey() + " failed to start: " + ServiceApplication.reason(cause),
                             cause);
                 }
             }

@@ -1,5 +1,8 @@
 package io.myriad.cli;
 
+import io.myriad.cli.settings.Setting;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.cluster.Cluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +43,7 @@ final class CreateCommand implements Action {
             Lifecycle lifecycle = new Lifecycle(session, state);
             boolean created = false;
             try {
-                checkFiles(settings, state.cluster().directory(), session);
+                checkServices(settings, state.cluster(), session);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
                 lifecycle.start(settings.waitLimit(), false);
                 state.cluster().directory().finish();
@@ -79,40 +82,16 @@ final class CreateCommand implements Action {
         }
     }
 
-    /**
-     * A file for the services.
-     *
-     * @param name what the user calls it; empty without one
-     */
-    private record CheckedFile(String flag, Path copy, String name) {}
-
-    /**
-     * Only the services understand their files, so one of their programs reads them: the cluster's copies, since the user's
-     * may be pipes.
-     */
-    private static void checkFiles(ClusterSettings settings, ClusterDirectory copies, Session session)
+    /** The services read the cluster's copies of files, since the user's may be pipes; errors name the user's. */
+    private static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
             throws IOException, InterruptedException {
-        List<CheckedFile> files = Stream.of(
-                new CheckedFile("--behavior", copies.behavior(), settings.behavior()),
-                new CheckedFile("--scheduling", copies.scheduling(), settings.scheduling()))
-                .filter(file -> !file.name.isEmpty()).toList();
-        if (files.isEmpty()) {
-            return;
+        try {
+            ServiceCheck.run(session, cluster, Stream.of(ServiceKind.values()));
+        } catch (UserError e) {
+            throw new UserError(String.valueOf(e.getMessage())
+                    .replace(cluster.directory().behavior().toString(), settings.behavior())
+                    .replace("--config: " + cluster.directory().scheduling(), Setting.SCHEDULING.flag() + ": " + settings.scheduling()), e);
         }
-        List<String> command = new ArrayList<>(session.java().get().start(JavaCommand.smallProcessFlags()));
-        command.add("io.myriad.allinone.FileCheck");
-        files.forEach(file -> command.add(file.flag + "=" + file.copy));
-        Process check = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        String problem = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (check.waitFor() == 0) {
-            return;
-        }
-        for (CheckedFile file : files) {
-            problem = problem.replace(file.copy.toString(), file.name);
-        }
-        throw new UserError(problem.isEmpty()
-                ? "cannot check " + files.stream().map(CheckedFile::name).collect(Collectors.joining(" and "))
-                : problem);
     }
 
     private static void rollBack(Lifecycle lifecycle) {

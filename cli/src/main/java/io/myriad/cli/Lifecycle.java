@@ -1,5 +1,6 @@
 package io.myriad.cli;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,14 +111,9 @@ final class Lifecycle {
                 .allMatch(component -> new Management(cluster.port(component, Port.MANAGEMENT)).isReady());
     }
 
-    private Pki.Request certificates() {
-        return new Pki.Request(List.of(), List.of(cluster.listen()), cluster.apiServerUrls().getFirst(),
-                cluster.contextName());
-    }
-
     private void issueUser() {
         user = new FutureTask<>(() -> {
-            cluster.directory().pki().ensureUser(certificates(), session.clock(), session.clusters().userKey()::keys);
+            cluster.directory().pki().ensureUser(cluster.certificates(), session.clock(), session.clusters().userKey()::keys);
             return null;
         });
         Thread.ofPlatform().daemon().name("user-certificate").start(user);
@@ -130,7 +126,7 @@ final class Lifecycle {
         if (cluster.size().inOneProcess()) {
             supervisor.start();
         }
-        cluster.directory().pki().ensureServices(certificates(), session.clock());
+        cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
         issueUser();
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
                 cluster.apiServerUrls().getFirst(), moved);
@@ -344,6 +340,8 @@ final class Lifecycle {
         // A process keeps the build that it was started from.
         boolean newBuild = !supervisor.isDefinedWith(process.name(), java.flagsFile());
         boolean whole = alone || !gracefully || newBuild;
+        // All of the process, which applies every change of its arguments.
+        ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
@@ -353,6 +351,7 @@ final class Lifecycle {
                 supervisor.define(process.name(), java.of(process, cluster.size()));
             }
             if (whole) {
+                AllInOneArguments.forgetApplied(cluster.directory());
                 supervisor.restart(process.name(), gracefully ? "restart requested" : "kill requested",
                         gracefully ? STOP_GRACE : Duration.ZERO);
             } else {
@@ -362,6 +361,9 @@ final class Lifecycle {
                 awaitApplied(API_LIMIT, supervisor.exits().size());
             }
             if (waitLimit.isPositive()) {
+                if (whole && !alone) {
+                    awaitApplied(waitLimit, supervisor.exits().size());
+                }
                 await(waitLimit, supervisor.exits().size(), alone ? List.of(component) : process.components());
             }
             return "";
@@ -379,11 +381,17 @@ final class Lifecycle {
             }
             Thread.sleep(POLL_INTERVAL);
         }
+        Optional<String> failure = AllInOneArguments.failure(cluster.directory());
+        if (failure.isPresent()) {
+            throw new UserError(failure.get());
+        }
     }
 
     /** Changes the number of nodes of a running cluster. */
     void scale(int nodes, Duration waitLimit) throws IOException, InterruptedException {
         Cluster resized = session.clusters().resized(cluster, cluster.size().withNodes(nodes), session.random());
+        ServiceCheck.run(session, resized, resized.components().map(Component::kind)
+                .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
         ClusterState changed = state.with(resized);
         changed.write();
         Lifecycle next = new Lifecycle(session, changed);

@@ -1,5 +1,6 @@
 package io.myriad.cli;
 
+import io.myriad.cli.cluster.Component;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,6 +49,7 @@ final class StartCommand implements Action {
                 throw new UserError(
                         "port " + occupied.get() + " of cluster '" + name + "' is in use by another program");
             }
+            ServiceCheck.run(session, state.cluster(), state.cluster().components().map(Component::kind));
             session.progress().line("Starting cluster \"" + name + "\" ...");
             new Lifecycle(session, state).start(wait, copy);
         }

@@ -1,5 +1,6 @@
 package io.myriad.cli;
 
+import io.myriad.cli.cluster.AllInOneArguments;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,9 @@ final class StatusCommand implements Action {
         text.append(table);
         services.forEach(service -> service.problem().ifPresent(problem -> text.append('\n')
                 .append(service.component().name()).append(" is not ready: ").append(problem).append('\n')));
+        if (running && cluster.size().inOneProcess()) {
+            AllInOneArguments.failure(cluster.directory()).ifPresent(failure -> text.append('\n').append(failure).append('\n'));
+        }
         if (running && guard.isEmpty()) {
             text.append(
                     "\nThe supervisor is not running: failed processes are not restarted. To fix this, run 'myriad stop' and 'myriad start'.\n");

@@ -89,6 +89,11 @@ change() {
   } > "$room/new" && mv "$room/new" "$room/arguments"
 }
 
+# is_applied: whether the store's process has come to the last change.
+is_applied() {
+  { read -r applied < "$room/arguments.applied"; } 2> /dev/null && [ "$applied" -ge "$generation" ]
+}
+
 # join_store FLAG...: runs the API server in its store's process, or returns when that one takes none in and nothing is to run beside it.
 join_store() {
   address='' tokens='' port=6443
@@ -105,12 +110,18 @@ join_store() {
   if ! runs "$room" || grep -q '^\[apiserver]' "$room/arguments"; then
     [ -n "${MYRIAD_CONTROLLERS-}${MYRIAD_NODES-}" ] && open_room "apiserver-$$" '' || return
     { echo 'generation 2' && services "$@"; } > "$room/new" && mv "$room/new" "$room/arguments"
-    run io.myriad.allinone.AllInOneApplication "--arguments=$room/arguments"
+    run io.myriad.allinone.AllInOneApplication "--arguments=$room/arguments" --exit-on-failure
   fi
   stops=no
   trap 'stops=yes' TERM INT
   change "$@"
+  status=0
   while [ "$stops" = no ]; do
+    if is_applied && [ -e "$room/arguments.failed" ]; then
+      echo "kube-apiserver: $(cat "$room/arguments.failed")" >&2
+      status=1
+      break
+    fi
     runs "$room" || {
       echo "kube-apiserver: the process that it shares with etcd has ended: $(cat "$room/arguments.failed" 2> /dev/null || echo "see etcd's output")" >&2
       exit 1
@@ -120,8 +131,8 @@ join_store() {
   done
   kill $! 2> /dev/null
   change
-  while runs "$room" && { read -r applied < "$room/arguments.applied" || applied=0; } && [ "$applied" -lt "$generation" ]; do
+  while runs "$room" && ! is_applied; do
     sleep 0.05
   done
-  exit 0
+  exit $status
 }

@@ -51,11 +51,12 @@ public final class FakeProcess {
         int main = IntStream.range(0, words.length).filter(i -> words[i].startsWith("io.myriad.")).findFirst()
                 .orElseThrow();
         List<String> arguments = List.of(words).subList(main + 1, words.length);
-        if (words[main].endsWith("FileCheck")) {
-            Path file = Path.of(arguments.getFirst().split("=", 2)[1]);
-            if (Files.readString(file).contains("wrong")) {
-                System.out.println(file + ": is wrong");
-                System.exit(1);
+        if (words[main].endsWith("ConfigurationCheck")) {
+            for (String flag : new String(System.in.readAllBytes(), UTF_8).lines().toList()) {
+                if (flag.matches("--(behavior|config|audit-policy-file)=.*") && Files.readString(Path.of(flag.split("=", 2)[1])).contains("wrong")) {
+                    System.err.println(flag.split("=", 2)[1] + ": is wrong");
+                    System.exit(1);
+                }
             }
             return;
         }

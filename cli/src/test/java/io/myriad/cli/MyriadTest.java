@@ -188,6 +188,22 @@ final class MyriadTest {
     }
 
     @Test
+    void aTypoInAFileOfTheClusterStopsNothing() throws Exception {
+        assertThat(myriad("create", "cluster", "--nodes", "1")).as(err()).isZero();
+        ProcessIdentity process = cluster().directory().supervisor().process("all-in-one").orElseThrow();
+        String arguments = Files.readString(cluster().directory().arguments());
+        Path rules = Files.writeString(cluster().directory().behavior(), "wrong");
+
+        assertThat(complaint("restart", "hollow-nodes")).isEqualTo("myriad: " + rules + ": is wrong\n");
+        assertThat(complaint("restart", "store", "--kill")).contains("is wrong");
+        assertThat(complaint("scale", "nodes", "2")).contains("is wrong");
+
+        assertThat(process.isAlive()).isTrue();
+        assertThat(cluster().directory().arguments()).hasContent(arguments);
+        assertThat(cluster().size().nodes()).isOne();
+    }
+
+    @Test
     void aWrongConfigurationFileLeavesNothingBehind() throws Exception {
         Path rules = Files.writeString(directory.resolve("rules.yaml"), "wrong");
 

@@ -71,6 +71,7 @@ class ExportedAssetsTest {
                 Running apiserver = apiserver(store, FreePorts.one(), Map.of(), "--no-such-flag=1")) {
             assertThat(apiserver.end(PATIENCE)).isEqualTo(1);
             assertThat(apiserver.output()).contains("--no-such-flag");
+            assertThat(etcd.isAlive()).isTrue();
         }
     }
 

@@ -1,5 +1,9 @@
 package io.myriad.cli.cluster;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 
@@ -28,17 +32,26 @@ public final class AllInOneArguments {
     }
 
     static String render(ClusterState state) {
-        StringBuilder text = new StringBuilder("generation " + state.generation() + "\n");
-        state.cluster().components().forEach(component -> {
-            Integer restart = state.restarts().get(component.name());
+        return render(state.cluster(), state.cluster().components(), state.generation(), state.restarts());
+    }
+
+    /** The arguments for the first instance of each of these services. */
+    public static String render(Cluster cluster, List<ServiceKind> services) {
+        return render(cluster, services.stream().flatMap(kind -> cluster.components(kind).limit(1)), 1, Map.of());
+    }
+
+    private static String render(Cluster cluster, Stream<Component> components, int generation, Map<String, Integer> restarts) {
+        StringBuilder text = new StringBuilder("generation " + generation + "\n");
+        components.forEach(component -> {
+            Integer restart = restarts.get(component.name());
             text.append('[').append(component.kind().key()).append(restart == null ? "" : " restart " + restart)
                     .append("]\n");
-            state.cluster().flags(component).forEach(flag -> text.append(flag).append('\n'));
+            cluster.flags(component).forEach(flag -> text.append(flag).append('\n'));
         });
         return text.toString();
     }
 
-    /** The generation that the process has come to: all its services run. 0: none yet. */
+    /** The generation that the process has come to: its services run, unless there is a {@link #failure}. 0: none yet. */
     public static int appliedGeneration(ClusterDirectory directory) {
         try {
             return Integer.parseInt(Files.readString(directory.run().resolve("arguments.applied")).strip());
@@ -47,9 +60,23 @@ public final class AllInOneArguments {
         }
     }
 
-    /** Forgets what was applied, before the process is started. */
+    /** Why a service of the applied generation does not run; empty if all do. */
+    public static Optional<String> failure(ClusterDirectory directory) {
+        try {
+            return Optional.of(Files.readString(directory.run().resolve("arguments.failed")).strip());
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** Forgets the arguments and what was applied, before the process is started. */
     public static void reset(ClusterDirectory directory) throws IOException {
         Files.deleteIfExists(directory.arguments());
+        forgetApplied(directory);
+    }
+
+    /** Forgets what was applied, before the process is restarted. */
+    public static void forgetApplied(ClusterDirectory directory) throws IOException {
         Files.deleteIfExists(directory.run().resolve("arguments.applied"));
     }
 }

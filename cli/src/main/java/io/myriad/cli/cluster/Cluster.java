@@ -1,5 +1,8 @@
 package io.myriad.cli.cluster;
 
+import java.util.random.RandomGenerator;
+import java.util.Set;
+import java.nio.file.Files;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +52,24 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /** The same cluster with another size and other ports. */
     Cluster with(ClusterSize newSize, Ports newPorts) {
         return new Cluster(name, newSize, listen, taint, newPorts, directory);
+    }
+
+    /** The same cluster with at least one instance of every service. */
+    public Cluster withEveryService(RandomGenerator random) {
+        ClusterSize full = new ClusterSize(Math.max(1, size.nodes()), size.stores(), size.apiservers(),
+                Math.max(1, size.controllers()), Math.max(1, size.schedulers()), size.separate());
+        return with(full, ports.withPortsFor(components(full), listen, Set.of(), random));
+    }
+
+    /** Whether a service has files or flags of the user's. */
+    public boolean isConfigured(ServiceKind kind) {
+        return kind == ServiceKind.HOLLOW_NODES && Files.exists(directory.behavior())
+                || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
+    }
+
+    /** What the cluster's certificates are for. */
+    public Pki.Request certificates() {
+        return new Pki.Request(List.of(), List.of(listen), apiServerUrls().getFirst(), contextName());
     }
 
     /** All instances of all services, those that others depend on first. */

@@ -1,0 +1,55 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.myriad.cli.cluster.AllInOneArguments;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.cluster.JavaCommand;
+import io.myriad.cli.cluster.ServiceKind;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Validates what the user has configured for services, before anything is stopped or started. Only the services understand
+ * their flags and files, so a process with their code does it.
+ */
+final class ServiceCheck {
+    private static final String MAIN_CLASS = "io.myriad.allinone.ConfigurationCheck";
+
+    private ServiceCheck() {}
+
+    /**
+     * Checks these services, whether the cluster has instances of them or not. Costs nothing for those that have no files or
+     * flags of the user's.
+     *
+     * @throws UserError
+     *             naming the service, the flag or file, and the cause
+     */
+    static void run(Session session, Cluster cluster, Stream<ServiceKind> services) throws IOException, InterruptedException {
+        List<ServiceKind> configured = services.distinct().filter(cluster::isConfigured).toList();
+        if (configured.isEmpty()) {
+            return;
+        }
+        cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
+        List<String> command = new ArrayList<>(session.java().get().start(JavaCommand.smallProcessFlags()));
+        command.add(MAIN_CLASS);
+        Process check = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            try (OutputStream input = check.getOutputStream()) {
+                input.write(AllInOneArguments.render(cluster.withEveryService(session.random()), configured).getBytes(UTF_8));
+            }
+            List<String> errors = new String(check.getErrorStream().readAllBytes(), UTF_8).lines().toList();
+            if (check.waitFor() != 0) {
+                throw new UserError(errors.isEmpty()
+                        ? "cannot check the configuration: exit code " + check.exitValue()
+                        : errors.getLast());
+            }
+        } finally {
+            check.destroyForcibly();
+        }
+    }
+}
