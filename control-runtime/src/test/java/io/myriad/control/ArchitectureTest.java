@@ -23,4 +23,9 @@ class ArchitectureTest {
                         "io.myriad.control.election..", "io.myriad.control.events..")
                 .check(classes);
     }
+
+    @Test
+    void doesNotUseTheJdksServerWhichLooksUpTheNameOfEachClient() {
+        noClasses().should().dependOnClassesThat().resideInAPackage("com.sun.net.httpserver..").check(classes);
+    }
 }

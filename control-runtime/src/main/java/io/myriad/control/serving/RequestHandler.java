@@ -1,0 +1,66 @@
+package io.myriad.control.serving;
+
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.timeout.IdleStateEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has the requests of one connection answered, one at a time. */
+public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final Logger log = LoggerFactory.getLogger(RequestHandler.class);
+
+    private final Consumer<ServerExchange> handler;
+    private final Executor threads;
+    private volatile boolean busy;
+
+    /** @param threads run the handler */
+    public RequestHandler(Consumer<ServerExchange> handler, Executor threads) {
+        this.handler = handler;
+        this.threads = threads;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
+        if (busy || request.decoderResult().isFailure()) {
+            ctx.close(); // pipelining is not supported
+            return;
+        }
+        busy = true;
+        ServerExchange exchange = new ServerExchange(ctx, request, () -> busy = false);
+        threads.execute(() -> serve(exchange));
+    }
+
+    private void serve(ServerExchange exchange) {
+        if (!exchange.hasValidTarget()) {
+            exchange.answer(400, "400 Bad Request");
+            return;
+        }
+        try {
+            handler.accept(exchange);
+        } catch (RuntimeException | Error e) {
+            log.warn("Failed to answer {} {}", exchange.method(), exchange.path(), e);
+            exchange.answer(500, "Internal Server Error: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof IdleStateEvent && !busy) {
+            ctx.close();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (!(cause instanceof IOException)) {
+            log.debug("Closing a connection", cause);
+        }
+        ctx.close();
+    }
+}

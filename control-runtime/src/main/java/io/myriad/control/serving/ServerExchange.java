@@ -1,0 +1,148 @@
+package io.myriad.control.serving;
+
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+/** A request at a {@link SecurePort}, and its answer. */
+public final class ServerExchange {
+    private final Channel channel;
+    private final String method;
+    private final String target;
+    private final QueryStringDecoder query;
+    private final HttpHeaders headers;
+    private final boolean keepAlive;
+    private final @Nullable X509Certificate certificate;
+    private final Runnable done;
+
+    /** @param done runs when the connection may be used for the next request */
+    ServerExchange(ChannelHandlerContext ctx, FullHttpRequest request, Runnable done) {
+        this.channel = ctx.channel();
+        this.method = request.method().name();
+        this.target = request.uri();
+        this.query = new QueryStringDecoder(request.uri());
+        this.headers = request.headers();
+        this.keepAlive = HttpUtil.isKeepAlive(request);
+        this.certificate = certificate(ctx);
+        this.done = done;
+    }
+
+    private static @Nullable X509Certificate certificate(ChannelHandlerContext ctx) {
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        try {
+            return tls != null && tls.engine().getSession()
+                    .getPeerCertificates()[0] instanceof X509Certificate certificate ? certificate : null;
+        } catch (SSLPeerUnverifiedException none) {
+            return null;
+        }
+    }
+
+    /** Whether path and query can be decoded. */
+    boolean hasValidTarget() {
+        try {
+            query.path();
+            query.parameters();
+            return true;
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
+    public String method() {
+        return method;
+    }
+
+    /** Path and query as sent. */
+    public String target() {
+        return target;
+    }
+
+    /** Without the query, decoded. */
+    public String path() {
+        return query.path();
+    }
+
+    public Map<String, List<String>> query() {
+        return query.parameters();
+    }
+
+    /** A header's value, or empty. */
+    public String header(String name) {
+        return headers.get(name, "");
+    }
+
+    public HttpHeaders headers() {
+        return headers;
+    }
+
+    /** The connection, for a handler that switches it to another protocol in place of an answer. */
+    public Channel channel() {
+        return channel;
+    }
+
+    /** The request as the pages of every component see it. */
+    public ComponentPages.Request asked() {
+        int question = target.indexOf('?');
+        return new ComponentPages.Request(method, path(), question < 0 ? null : target.substring(question + 1), certificate,
+                headers.get(HttpHeaderNames.AUTHORIZATION), String.join(",", headers.getAll(HttpHeaderNames.ACCEPT)));
+    }
+
+    public void answer(int code, String text) {
+        answer(ComponentPages.Page.text(code, text));
+    }
+
+    public void answer(ComponentPages.Page page) {
+        FullHttpResponse response = response(page.code(), page.type(), page.text().getBytes(StandardCharsets.UTF_8));
+        if (!page.warning().isEmpty()) {
+            response.headers().set(HttpHeaderNames.WARNING, page.warning());
+        }
+        send(response);
+    }
+
+    public void answer(int code, String type, byte[] body) {
+        send(response(code, type, body));
+    }
+
+    private static FullHttpResponse response(int code, String type, byte[] body) {
+        FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code),
+                Unpooled.wrappedBuffer(body));
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, type).set(HttpHeaderNames.CONTENT_LENGTH, body.length)
+                .set("X-Content-Type-Options", "nosniff");
+        return response;
+    }
+
+    private void send(FullHttpResponse response) {
+        HttpUtil.setKeepAlive(response, keepAlive);
+        done.run();
+        channel.writeAndFlush(response).addListener(keepAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
+    }
+
+    /** Begins an answer whose body follows in pieces; the connection is closed after it. */
+    public Channel stream(String type) {
+        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, type).set(HttpHeaderNames.CONNECTION, "close");
+        HttpUtil.setTransferEncodingChunked(response, true);
+        channel.writeAndFlush(response);
+        return channel;
+    }
+}
