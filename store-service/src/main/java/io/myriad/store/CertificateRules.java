@@ -1,5 +1,6 @@
 package io.myriad.store;
 
+import io.myriad.certificates.CertificateSubject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -54,12 +55,10 @@ public record CertificateRules(@Nullable Path revocations, Set<String> commonNam
         }
     }
 
-    private static @Nullable Object commonName(X509Certificate certificate) {
+    private static @Nullable String commonName(X509Certificate certificate) {
         try {
-            return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()
-                    .filter(part -> part.getType().equalsIgnoreCase("CN")).map(part -> part.getValue()).findFirst()
-                    .orElse(null);
-        } catch (InvalidNameException e) {
+            return CertificateSubject.of(certificate).commonName();
+        } catch (IllegalArgumentException unreadable) {
             return null;
         }
     }

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.authentication;
 
+import io.myriad.certificates.CertificateSubject;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
@@ -46,8 +47,7 @@ public final class CertificateAuthenticator implements Authenticator {
 
     private static @Nullable User read(X509Certificate leaf) {
         try {
-            CertificateSubject subject = CertificateSubject.of(
-                    X500Name.getInstance(leaf.getSubjectX500Principal().getEncoded()));
+            CertificateSubject subject = CertificateSubject.of(leaf);
             if (subject.commonName().isEmpty()) {
                 return null;
             }

@@ -11,7 +11,7 @@ import org.bouncycastle.asn1.x500.X500Name;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.Url;
-import io.myriad.apiserver.authentication.CertificateSubject;
+import io.myriad.certificates.CertificateSubject;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.proxy.HeaderValues;
 
@@ -61,7 +61,7 @@ final class FrontProxy {
 
     private static String commonName(X509Certificate certificate) {
         try {
-            return CertificateSubject.of(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()))
+            return CertificateSubject.of(certificate)
                     .commonName();
         } catch (IllegalArgumentException unreadable) {
             return "";

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http;
 
+import java.util.stream.Stream;
+import io.myriad.certificates.CertificateSubject;
 import java.net.Socket;
 import java.security.KeyStore;
 import java.security.Principal;
@@ -66,10 +68,9 @@ final class NamedCertificates extends X509ExtendedKeyManager {
     /** An address is none: clients who come to it without asking for a name would get the certificate. */
     private static List<String> commonNames(X509Certificate certificate) {
         try {
-            return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()
-                    .filter(part -> part.getType().equalsIgnoreCase("CN")).map(Rdn::getValue).map(String::valueOf)
+            return Stream.of(CertificateSubject.of(certificate).commonName()).filter(name -> !name.isEmpty())
                     .filter(name -> !NetUtil.isValidIpV4Address(name) && !NetUtil.isValidIpV6Address(name)).toList();
-        } catch (InvalidNameException unnamed) {
+        } catch (IllegalArgumentException unnamed) {
             return List.of();
         }
     }

@@ -1,5 +1,6 @@
 package io.myriad.control.serving;
 
+import io.myriad.certificates.CertificateSubject;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -138,24 +139,15 @@ public final class ClientAuthorizer {
 
     /** The common name is the user, organizations are the groups. */
     private static @Nullable User user(X509Certificate certificate) {
-        String name = "";
-        List<String> groups = new ArrayList<>();
+        CertificateSubject subject;
         try {
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                switch (part.getType()) {
-                    case "CN" -> name = part.getValue().toString();
-                    case "O" -> groups.add(part.getValue().toString());
-                    default -> {}
-                }
-            }
-        } catch (InvalidNameException e) {
+            subject = CertificateSubject.of(certificate);
+        } catch (IllegalArgumentException unreadable) {
             return null;
         }
-        if (name.isEmpty()) {
-            return null;
-        }
+        List<String> groups = new ArrayList<>(subject.organizations());
         groups.add("system:authenticated");
-        return new User(name, groups);
+        return subject.commonName().isEmpty() ? null : new User(subject.commonName(), groups);
     }
 
     private @Nullable User user(String token) {

@@ -1,5 +1,6 @@
 package io.myriad.store.server;
 
+import io.myriad.certificates.CertificateSubject;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
@@ -110,13 +111,9 @@ final class Identities implements ServerInterceptor {
             if (chain.length == 0 || !(chain[0] instanceof X509Certificate certificate)) {
                 return null;
             }
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                if (part.getType().equalsIgnoreCase("CN")) {
-                    return part.getValue().toString();
-                }
-            }
-            return null;
-        } catch (SSLPeerUnverifiedException | InvalidNameException e) {
+            String name = CertificateSubject.of(certificate).commonName();
+            return name.isEmpty() ? null : name;
+        } catch (SSLPeerUnverifiedException | IllegalArgumentException e) {
             return null; // no certificate, or none with a name
         }
     }

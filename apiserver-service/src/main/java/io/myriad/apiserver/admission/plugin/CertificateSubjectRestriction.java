@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.authentication.CertificateSubject;
+import io.myriad.certificates.CertificateSubject;
 
 /**
  * Rejects requests to the signer {@code kubernetes.io/kube-apiserver-client} for certificates of the group {@code

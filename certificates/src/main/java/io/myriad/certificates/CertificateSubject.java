@@ -1,5 +1,6 @@
-package io.myriad.apiserver.authentication;
+package io.myriad.certificates;
 
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,11 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
  */
 public record CertificateSubject(String commonName, List<String> organizations, String uid) {
     private static final ASN1ObjectIdentifier UID = new ASN1ObjectIdentifier("1.3.6.1.4.1.57683.2");
+
+    /** Reads a certificate's subject; throws as {@link #of(X500Name)} does. */
+    public static CertificateSubject of(X509Certificate certificate) {
+        return of(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
+    }
 
     /**
      * Reads a subject.
