@@ -18,7 +18,8 @@ public final class ConfigurationCheck {
 
     /** Runs the check. */
     public static void main(String... none) throws IOException, ServiceStartException {
-        Optional<String> problem = problem(Arguments.parse(new String(System.in.readAllBytes(), StandardCharsets.UTF_8)));
+        Optional<String> problem = problem(
+                Arguments.parse(new String(System.in.readAllBytes(), StandardCharsets.UTF_8)));
         problem.ifPresent(System.err::println);
         System.exit(problem.isPresent() ? 1 : 0);
     }

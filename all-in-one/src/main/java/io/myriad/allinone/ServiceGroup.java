@@ -1,6 +1,5 @@
 package io.myriad.allinone;
 
-import io.myriad.management.ServiceApplication;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,8 @@ import java.util.function.Consumer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.management.ServiceApplication;
 
 /**
  * Starts and stops the services of this process in the order of their dependencies. A service is prepared while its
@@ -76,9 +77,7 @@ final class ServiceGroup {
     }
 
     /** Whether no service runs. */
-    boolean isEmpty() {
-        return running.isEmpty();
-    }
+    boolean isEmpty() { return running.isEmpty(); }
 
     /** Completes when all of these have started that are starting. */
     private static CompletableFuture<Void> all(Map<String, CompletableFuture<Void>> starts, List<String> names) {
@@ -148,7 +147,8 @@ final class ServiceGroup {
             } catch (java.util.concurrent.ExecutionException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (first == null) {
-                    first = new ServiceStartException(start.getKey() + " failed to start: " + ServiceApplication.reason(cause),
+                    first = new ServiceStartException(
+                            start.getKey() + " failed to start: " + ServiceApplication.reason(cause),
                             cause);
                 }
             }

@@ -22,7 +22,8 @@ final class Services {
 
     private Services() {}
 
-    private static ServiceDefinition service(String name, List<String> dependencies, Function<String[], PreparedService> prepare) {
+    private static ServiceDefinition service(String name, List<String> dependencies,
+            Function<String[], PreparedService> prepare) {
         return new ServiceDefinition(name, dependencies, flags -> {
             PreparedService prepared = prepare.apply(flags.toArray(String[]::new));
             return new ServiceDefinition.Instance() {

@@ -55,7 +55,8 @@ final class AllInOneApplicationTest {
     private AllInOneApplication application(boolean exitOnFailure) throws Exception {
         Path file = Files.writeString(directory.resolve("arguments"), "generation 1\n[store]\n[nodes]\n[scheduler]\n");
         return new AllInOneApplication(new ArgumentsFile(file), new ServiceGroup(
-                List.of(service("store"), service("nodes", "store"), service("scheduler", "store")), name -> {}), exitOnFailure);
+                List.of(service("store"), service("nodes", "store"), service("scheduler", "store")), name -> {}),
+                exitOnFailure);
     }
 
     private ServiceDefinition service(String name, String... dependencies) {

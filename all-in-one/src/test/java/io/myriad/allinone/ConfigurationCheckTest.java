@@ -47,7 +47,8 @@ final class ConfigurationCheckTest {
         String required = service.equals("apiserver")
                 ? "--etcd-servers=http://127.0.0.1:1\n--bind-address=127.0.0.1\n--cert-dir=" + directory
                 : "--kubeconfig=" + Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG);
-        return ConfigurationCheck.problem(Arguments.parse("generation 1\n[" + service + "]\n" + required + "\n" + flag + "="
-                + Files.writeString(directory.resolve("file"), text)));
+        return ConfigurationCheck
+                .problem(Arguments.parse("generation 1\n[" + service + "]\n" + required + "\n" + flag + "="
+                        + Files.writeString(directory.resolve("file"), text)));
     }
 }

@@ -1,26 +1,20 @@
 package io.myriad.cli;
 
-import io.myriad.cli.settings.Setting;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.cluster.Cluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.LocalAddress;
+import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.ClusterSettings;
+import io.myriad.cli.settings.Setting;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
 
@@ -90,7 +84,9 @@ final class CreateCommand implements Action {
         } catch (UserError e) {
             throw new UserError(String.valueOf(e.getMessage())
                     .replace(cluster.directory().behavior().toString(), settings.behavior())
-                    .replace("--config: " + cluster.directory().scheduling(), Setting.SCHEDULING.flag() + ": " + settings.scheduling()), e);
+                    .replace("--config: " + cluster.directory().scheduling(),
+                            Setting.SCHEDULING.flag() + ": " + settings.scheduling()),
+                    e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.myriad.cli;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +112,8 @@ final class Lifecycle {
 
     private void issueUser() {
         user = new FutureTask<>(() -> {
-            cluster.directory().pki().ensureUser(cluster.certificates(), session.clock(), session.clusters().userKey()::keys);
+            cluster.directory().pki().ensureUser(cluster.certificates(), session.clock(),
+                    session.clusters().userKey()::keys);
             return null;
         });
         Thread.ofPlatform().daemon().name("user-certificate").start(user);

@@ -29,7 +29,8 @@ final class ServiceCheck {
      * @throws UserError
      *             naming the service, the flag or file, and the cause
      */
-    static void run(Session session, Cluster cluster, Stream<ServiceKind> services) throws IOException, InterruptedException {
+    static void run(Session session, Cluster cluster, Stream<ServiceKind> services)
+            throws IOException, InterruptedException {
         List<ServiceKind> configured = services.distinct().filter(cluster::isConfigured).toList();
         if (configured.isEmpty()) {
             return;
@@ -40,7 +41,8 @@ final class ServiceCheck {
         Process check = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         try {
             try (OutputStream input = check.getOutputStream()) {
-                input.write(AllInOneArguments.render(cluster.withEveryService(session.random()), configured).getBytes(UTF_8));
+                input.write(AllInOneArguments.render(cluster.withEveryService(session.random()), configured)
+                        .getBytes(UTF_8));
             }
             List<String> errors = new String(check.getErrorStream().readAllBytes(), UTF_8).lines().toList();
             if (check.waitFor() != 0) {

@@ -1,6 +1,5 @@
 package io.myriad.cli;
 
-import io.myriad.cli.cluster.Component;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
+import io.myriad.cli.cluster.Component;
 import io.myriad.cli.cluster.LocalAddress;
 import io.myriad.cli.process.Supervisor;
 

@@ -1,6 +1,5 @@
 package io.myriad.cli;
 
-import io.myriad.cli.cluster.AllInOneArguments;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.Management;
+import io.myriad.cli.cluster.AllInOneArguments;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
 import io.myriad.cli.cluster.ClusterState;
@@ -115,7 +115,8 @@ final class StatusCommand implements Action {
         services.forEach(service -> service.problem().ifPresent(problem -> text.append('\n')
                 .append(service.component().name()).append(" is not ready: ").append(problem).append('\n')));
         if (running && cluster.size().inOneProcess()) {
-            AllInOneArguments.failure(cluster.directory()).ifPresent(failure -> text.append('\n').append(failure).append('\n'));
+            AllInOneArguments.failure(cluster.directory())
+                    .ifPresent(failure -> text.append('\n').append(failure).append('\n'));
         }
         if (running && guard.isEmpty()) {
             text.append(

@@ -53,7 +53,8 @@ public final class FakeProcess {
         List<String> arguments = List.of(words).subList(main + 1, words.length);
         if (words[main].endsWith("ConfigurationCheck")) {
             for (String flag : new String(System.in.readAllBytes(), UTF_8).lines().toList()) {
-                if (flag.matches("--(behavior|config|audit-policy-file)=.*") && Files.readString(Path.of(flag.split("=", 2)[1])).contains("wrong")) {
+                if (flag.matches("--(behavior|config|audit-policy-file)=.*")
+                        && Files.readString(Path.of(flag.split("=", 2)[1])).contains("wrong")) {
                     System.err.println(flag.split("=", 2)[1] + ": is wrong");
                     System.exit(1);
                 }

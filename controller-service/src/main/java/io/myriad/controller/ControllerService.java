@@ -93,6 +93,9 @@ final class ControllerService implements Service, ReplicatedComponent.Workers {
     }
 
     @Override
+    public boolean isLive() { return component.isLive(); }
+
+    @Override
     public void close() {
         component.close();
     }

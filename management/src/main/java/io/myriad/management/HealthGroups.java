@@ -15,8 +15,8 @@ import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.registry.HealthContributorRegistry;
 
 /**
- * The health groups. {@code readiness} includes all indicators; {@code liveness} only the context, because restarting
- * a service does not help while it waits for another one.
+ * The health groups. {@code readiness} includes all indicators; {@code liveness} only the context and
+ * {@link Service#isLive}, because restarting a service does not help while it waits for another one.
  */
 final class HealthGroups {
     static final String LIVENESS = "liveness";

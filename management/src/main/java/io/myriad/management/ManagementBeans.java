@@ -12,6 +12,7 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.health.application.LivenessStateHealthIndicator;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.registry.DefaultHealthContributorRegistry;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
@@ -34,8 +35,12 @@ final class ManagementBeans {
         context.registerBean(ApplicationAvailabilityBean.class, ApplicationAvailabilityBean::new);
         context.registerBean(HealthGroups.READINESS_STATE, HealthIndicator.class,
                 () -> new ReadinessStateHealthIndicator(context.getBean(ApplicationAvailability.class)));
-        context.registerBean(HealthGroups.LIVENESS_STATE, HealthIndicator.class,
-                () -> new LivenessStateHealthIndicator(context.getBean(ApplicationAvailability.class)));
+        context.registerBean(HealthGroups.LIVENESS_STATE, HealthIndicator.class, () -> {
+            HealthIndicator ofContext = new LivenessStateHealthIndicator(
+                    context.getBean(ApplicationAvailability.class));
+            Service service = context.getBean(Service.class);
+            return () -> service.isLive() ? ofContext.health() : Health.down().build();
+        });
         context.registerBean(ReactiveWebServerFactory.class, () -> server(port));
         context.registerBean(HttpHandler.class, () -> handler(context));
     }

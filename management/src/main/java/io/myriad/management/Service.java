@@ -11,6 +11,9 @@ public interface Service extends AutoCloseable {
      */
     void start() throws IOException;
 
+    /** False after a failure that only a restart mends. Must not block. */
+    default boolean isLive() { return true; }
+
     /** Stops, whether it was started or not; called once. */
     @Override
     void close();

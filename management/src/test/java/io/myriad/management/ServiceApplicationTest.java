@@ -59,6 +59,9 @@ final class ServiceApplicationTest {
             assertThat(get("/actuator/health").body()).contains("\"livenessState\"", "\"groups\"");
             assertThat(get("/actuator/health/readiness/example").body()).contains("\"leader\":\"me\"");
             assertThat(get("/actuator/health/nobody").statusCode()).isEqualTo(404);
+
+            events.add("broken");
+            assertThat(get("/actuator/health/liveness").statusCode()).isEqualTo(503);
         }
     }
 
@@ -186,6 +189,9 @@ final class ServiceApplicationTest {
             public void close() {
                 events.add("stop");
             }
+
+            @Override
+            public boolean isLive() { return !events.contains("broken"); }
         };
     }
 

@@ -84,6 +84,8 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
                 new SchedulingQueue(scheduling.firstBackoffMillis(), scheduling.longestBackoffMillis(), metrics),
                 writer, metrics);
         this.thread = Thread.ofPlatform().name("scheduling")
+                .uncaughtExceptionHandler(
+                        (ended, failure) -> component.fail("the scheduling loop has stopped", failure))
                 .unstarted(() -> loop.run(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
     }
 
@@ -126,6 +128,9 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
     public boolean leads() {
         return component.isLeading();
     }
+
+    @Override
+    public boolean isLive() { return component.isLive(); }
 
     @Override
     public void close() {

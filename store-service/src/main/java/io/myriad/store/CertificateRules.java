@@ -1,6 +1,5 @@
 package io.myriad.store;
 
-import io.myriad.certificates.CertificateSubject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,10 +12,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.certificates.CertificateSubject;
 
 /**
  * Restrictions for client certificates beyond their signature by a trusted CA. As with etcd, one matching name is

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.authentication;
 
-import io.myriad.certificates.CertificateSubject;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
@@ -9,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.bouncycastle.asn1.x500.X500Name;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.certificates.CertificateSubject;
 
 /**
  * Authenticates by client certificate: the common name is the user name, the organizations are the groups. The caller

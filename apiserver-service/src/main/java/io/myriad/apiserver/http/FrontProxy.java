@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import org.bouncycastle.asn1.x500.X500Name;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.Url;
-import io.myriad.certificates.CertificateSubject;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.proxy.HeaderValues;
+import io.myriad.certificates.CertificateSubject;
 
 /**
  * Authenticates users by the headers of an authenticating proxy ({@code --requestheader-*}), accepted only over

@@ -1,7 +1,5 @@
 package io.myriad.apiserver.http;
 
-import java.util.stream.Stream;
-import io.myriad.certificates.CertificateSubject;
 import java.net.Socket;
 import java.security.KeyStore;
 import java.security.Principal;
@@ -15,9 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -31,6 +27,7 @@ import io.netty.handler.ssl.util.SimpleKeyManagerFactory;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.certificates.CertificateSubject;
 import io.myriad.certificates.CredentialChain;
 
 /**

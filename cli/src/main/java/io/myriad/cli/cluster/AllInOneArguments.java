@@ -1,11 +1,11 @@
 package io.myriad.cli.cluster;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.myriad.files.TextFile;
 
@@ -40,7 +40,8 @@ public final class AllInOneArguments {
         return render(cluster, services.stream().flatMap(kind -> cluster.components(kind).limit(1)), 1, Map.of());
     }
 
-    private static String render(Cluster cluster, Stream<Component> components, int generation, Map<String, Integer> restarts) {
+    private static String render(Cluster cluster, Stream<Component> components, int generation,
+            Map<String, Integer> restarts) {
         StringBuilder text = new StringBuilder("generation " + generation + "\n");
         components.forEach(component -> {
             Integer restart = restarts.get(component.name());

@@ -1,13 +1,13 @@
 package io.myriad.cli.cluster;
 
-import java.util.random.RandomGenerator;
-import java.util.Set;
-import java.nio.file.Files;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -342,6 +342,8 @@ final class Transport implements AutoCloseable {
                     step.run();
                 } catch (RuntimeException e) {
                     answer.completeExceptionally(e);
+                } catch (Error e) {
+                    answer.completeExceptionally(new IllegalStateException("the watch's listener failed: " + e, e));
                 }
             }
         }

@@ -29,6 +29,7 @@ import io.myriad.control.election.ElectionLoop;
 import io.myriad.control.election.LeaderCallbacks;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.control.election.LeaderElector;
+import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
@@ -40,6 +41,9 @@ import io.myriad.control.serving.Serving;
  *
  * <p>Every replica watches the API from the start, so that a standby takes over with filled caches; only the leader's workers
  * run. To end, the workers stop, the last writes are answered, and the lease is released for another replica.
+ *
+ * <p>An object that cannot be processed fails alone, with an event. A failure that the replica cannot recover from makes it
+ * give up leadership and report that it is not live.
  */
 public final class ReplicatedComponent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedComponent.class);
@@ -95,12 +99,14 @@ public final class ReplicatedComponent implements AutoCloseable {
     private final String identity = hostName() + "_" + UUID.randomUUID();
     private final @Nullable LeaderElector elector;
     private final WriteFence fence;
+    private final EventRecorder events;
     private @Nullable Workers workers;
     private @Nullable ComponentServer server;
     private @Nullable ElectionLoop loop;
     private boolean closed;
     private volatile boolean leading;
     private volatile boolean synced;
+    private volatile @Nullable String failure;
 
     /**
      * Prepares everything; nothing runs before {@link #start}.
@@ -125,6 +131,9 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.electionInformers = new InformerFactory(electionClient, registry);
         this.elector = settings.election().enabled() ? elector(settings.election()) : null;
         this.fence = new WriteFence(this::mayWrite);
+        this.events = new EventRecorder(client(), EventRecorder.Api.CORE, settings.component(), "",
+                InstantSource.system(), registry);
+        informers.onFailure(new FailureEvents(client, events));
         Gauge.builder("leader_election_master_status", this, self -> self.isLeading() ? 1 : 0)
                 .tag("name", settings.name()).register(registry);
     }
@@ -174,13 +183,35 @@ public final class ReplicatedComponent implements AutoCloseable {
             server = ComponentServer.start(settings.serving(), new ComponentPages(
                     Map.of("informers", this::isSynced), metricsText, new ClientAuthorizer(client),
                     settings.component(), settings.serving().flags()).with(newWorkers.pages())
-                    .withReadiness("leader", () -> electionProblem().isEmpty()));
+                    .withReadiness("leader", () -> electionProblem().isEmpty()).withLiveness("workers", this::isLive));
         }
-        newWorkers.sync().thenRun(() -> elect(newWorkers));
+        newWorkers.sync().thenRun(() -> elect(newWorkers)).exceptionally(e -> {
+            fail("cannot start", e);
+            return null;
+        });
     }
 
+    /** Gives up leadership for good, and makes this replica not live, so that it is restarted. Any thread. */
+    public void fail(String problem, @Nullable Throwable cause) {
+        ElectionLoop running;
+        synchronized (this) {
+            if (closed || failure != null) {
+                return;
+            }
+            failure = problem;
+            running = loop;
+        }
+        log.error("{} is not live: {}", settings.component(), problem, cause);
+        if (running != null) {
+            running.resign();
+        }
+    }
+
+    /** Whether it has had no failure that only a restart mends. */
+    public boolean isLive() { return failure == null; }
+
     private synchronized void elect(Workers ready) {
-        if (closed) {
+        if (closed || failure != null) {
             return;
         }
         synced = true;
@@ -192,6 +223,7 @@ public final class ReplicatedComponent implements AutoCloseable {
             LeaderElection election = settings.election();
             loop = ElectionLoop.start(election.name(), candidate, System::nanoTime).watch(electionInformers,
                     election.namespace(), election.name());
+            loop.ended().thenRun(() -> fail("leader election has stopped", null));
         }
     }
 
@@ -224,7 +256,7 @@ public final class ReplicatedComponent implements AutoCloseable {
 
     /** Why this replica is not ready; empty if its caches are filled and it leads or sees a live leader. */
     public Optional<String> problem() {
-        return synced ? electionProblem() : Optional.of("caches are not synced");
+        return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of("caches are not synced"));
     }
 
     private Optional<String> electionProblem() {
@@ -271,6 +303,7 @@ public final class ReplicatedComponent implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        events.close();
         client.close();
         electionClient.close();
     }
@@ -291,11 +324,8 @@ public final class ReplicatedComponent implements AutoCloseable {
                 if (workers != null) {
                     lead(workers);
                 }
-            } catch (RuntimeException e) {
-                log.error("Failed to start the workers of {}, giving up leadership", settings.component(), e);
-                if (elector != null) {
-                    elector.resign();
-                }
+            } catch (RuntimeException | Error e) {
+                fail("cannot start the workers", e);
             }
         }
 

@@ -111,11 +111,16 @@ public final class ElectionLoop implements AutoCloseable {
     private long step() {
         try {
             return elector.step(nanoTime.getAsLong());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.error("Leader election failed, giving up leadership", e);
             elector.resign();
             return 0;
         }
+    }
+
+    /** Completes when the loop has ended: after {@link #resign}, or after an unexpected failure. */
+    public CompletableFuture<Void> ended() {
+        return ended.copy();
     }
 
     /** Asks to hand leadership over; completes when the lease is released, or was not ours. */

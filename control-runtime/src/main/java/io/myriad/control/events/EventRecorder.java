@@ -93,7 +93,7 @@ public final class EventRecorder implements AutoCloseable {
                 Recorded next = queue.take();
                 try {
                     send(next);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     failed(next.event, e);
                 }
             }
@@ -124,7 +124,7 @@ public final class EventRecorder implements AutoCloseable {
         CompletableFuture<ObjectNode> created;
         try {
             created = client.createAsync(path(observation).named(""), tree(observation));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             calls.release();
             throw e;
         }

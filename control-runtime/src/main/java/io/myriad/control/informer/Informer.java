@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiObject;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * A local cache of a collection, kept current by a watch. Of each object it keeps what the {@link Extractor} returns.
@@ -49,6 +50,7 @@ public final class Informer<T> {
     }
 
     private final InformerSpec<T> spec;
+    private final FailureListener failures;
     private final Map<ObjectKey, T> store = new ConcurrentHashMap<>();
     private final Map<Index<T>, Map<String, Map<ObjectKey, T>>> indexes = new HashMap<>();
     private final List<InformerHandler<T>> handlers = new CopyOnWriteArrayList<>();
@@ -64,8 +66,9 @@ public final class Informer<T> {
     private final List<Awaited> awaited = new CopyOnWriteArrayList<>();
     final Reflector.Sink sink = new StoreSink();
 
-    Informer(InformerSpec<T> spec) {
+    Informer(InformerSpec<T> spec, FailureListener failures) {
         this.spec = spec;
+        this.failures = failures;
         for (Index<T> index : spec.indexes()) {
             indexes.put(index, new ConcurrentHashMap<>());
         }
@@ -171,7 +174,12 @@ public final class Informer<T> {
         return events.sum();
     }
 
-    /** Exceptions of extractors and handlers: each is a defect, logged. */
+    /** Reports that an object of the collection could not be processed; the caller logs it. */
+    public void reportFailure(ObjectKey key, Throwable failure) {
+        failures.failed(spec.resource(), key, failure);
+    }
+
+    /** Exceptions and errors of extractors, indexes and handlers: each is a defect, logged and reported. */
     public long faults() {
         return faults.sum();
     }
@@ -228,8 +236,8 @@ public final class Informer<T> {
 
     private void reindex(Index<T> index, Map<String, Map<ObjectKey, T>> buckets, ObjectKey key, @Nullable T before,
             @Nullable T now) {
-        Collection<String> oldValues = before == null ? List.of() : index.values().apply(key, before);
-        Collection<String> newValues = now == null ? List.of() : index.values().apply(key, now);
+        Collection<String> oldValues = before == null ? List.of() : values(index, key, before);
+        Collection<String> newValues = now == null ? List.of() : values(index, key, now);
         for (String value : oldValues) {
             Map<ObjectKey, T> bucket = buckets.get(value);
             if (bucket != null && !newValues.contains(value)) {
@@ -249,10 +257,24 @@ public final class Informer<T> {
     private void guarded(ObjectKey key, Runnable call) {
         try {
             call.run();
-        } catch (RuntimeException e) {
-            faults.increment();
-            log.error("Informer handler failed for {} {}", spec.resource(), key, e);
+        } catch (RuntimeException | Error e) {
+            fault("Informer handler failed for", key, e);
         }
+    }
+
+    private Collection<String> values(Index<T> index, ObjectKey key, T value) {
+        try {
+            return index.values().apply(key, value);
+        } catch (RuntimeException | Error e) {
+            fault("Cannot index", key, e);
+            return List.of();
+        }
+    }
+
+    private void fault(String problem, ObjectKey key, Throwable failure) {
+        faults.increment();
+        log.error(LogMarkers.MAY_FLOOD, "{} {} {}", problem, spec.resource(), key, failure);
+        reportFailure(key, failure);
     }
 
     /** Takes what the reflector learns. */
@@ -325,9 +347,8 @@ public final class Informer<T> {
             T value;
             try {
                 value = spec.extractor().extract(object);
-            } catch (RuntimeException e) {
-                faults.increment();
-                log.error("Cannot decode {} {}, ignoring the object", spec.resource(), key, e);
+            } catch (RuntimeException | Error e) {
+                fault("Cannot decode", key, e);
                 value = null;
             }
             writer.lock();

@@ -36,6 +36,8 @@ public final class InformerFactory implements AutoCloseable {
     private final Map<InformerSpec<?>, Member> members = new HashMap<>();
     private final Map<Source, Reflector> pending = new HashMap<>();
 
+    private volatile FailureListener failures = (resource, key, failure) -> {};
+
     public InformerFactory(ApiClient client, MeterRegistry registry) {
         this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100, 30_000);
     }
@@ -51,6 +53,11 @@ public final class InformerFactory implements AutoCloseable {
         this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis);
     }
 
+    /** Sets who is told of objects that cannot be processed, beside the log. */
+    public void onFailure(FailureListener listener) {
+        failures = listener;
+    }
+
     /** The informer for a specification; the same one when asked again. It does nothing before {@link #start}. */
     @SuppressWarnings("unchecked") // a member under a specification was made from it
     public synchronized <T> Informer<T> informer(InformerSpec<T> spec) {
@@ -58,7 +65,8 @@ public final class InformerFactory implements AutoCloseable {
         if (known != null) {
             return (Informer<T>) known.informer;
         }
-        Informer<T> informer = new Informer<>(spec);
+        Informer<T> informer = new Informer<>(spec,
+                (resource, key, failure) -> failures.failed(resource, key, failure));
         ApiPath path = ApiPath.of(spec.resource()).in(spec.namespace());
         Reflector reflector = pending.computeIfAbsent(
                 new Source(spec.resource(), spec.namespace(), spec.selection()),

@@ -180,10 +180,15 @@ final class Reflector implements AutoCloseable {
                 listFailed(error, continueToken);
                 return;
             }
-            if (continueToken.isEmpty()) {
-                sinks.forEach(Sink::listBegan);
+            try {
+                if (continueToken.isEmpty()) {
+                    sinks.forEach(Sink::listBegan);
+                }
+                answer.items().forEach(item -> tell(Sink::listed, item));
+            } catch (RuntimeException | Error malformed) {
+                listFailed(malformed, continueToken);
+                return;
             }
-            answer.items().forEach(item -> tell(Sink::listed, item));
             if (answer.continueToken().isEmpty()) {
                 listed(answer.resourceVersion());
                 watch(false);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,17 +22,25 @@ public final class Workers<K> {
 
     private final WorkQueue<K> queue;
     private final Reconciler<K> reconciler;
+    private final BiConsumer<K, Throwable> onDefect;
     private final List<Thread> threads = new ArrayList<>();
     private final List<CompletableFuture<Void>> exits = new ArrayList<>();
 
-    private Workers(WorkQueue<K> queue, Reconciler<K> reconciler) {
+    private Workers(WorkQueue<K> queue, Reconciler<K> reconciler, BiConsumer<K, Throwable> onDefect) {
+        this.onDefect = onDefect;
         this.queue = queue;
         this.reconciler = reconciler;
     }
 
     /** Starts {@code count} workers on a queue. */
     public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler) {
-        Workers<K> workers = new Workers<>(queue, reconciler);
+        return start(queue, count, reconciler, (key, failure) -> {});
+    }
+
+    /** The same, with a listener for keys whose reconciliation throws anything but an error of the API. They are retried. */
+    public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler,
+            BiConsumer<K, Throwable> onDefect) {
+        Workers<K> workers = new Workers<>(queue, reconciler, onDefect);
         for (int i = 0; i < count; i++) {
             CompletableFuture<Void> exit = new CompletableFuture<>();
             workers.exits.add(exit);
@@ -94,9 +103,10 @@ public final class Workers<K> {
         } catch (TransportException e) {
             log.warn("{}: failed to sync {}, retrying: {}", queue.name(), key, e.getMessage());
             queue.retry(key);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.error("{}: unexpected error while syncing {}, retrying", queue.name(), key, e);
             queue.retry(key);
+            onDefect.accept(key, e);
         } finally {
             queue.done(key);
         }

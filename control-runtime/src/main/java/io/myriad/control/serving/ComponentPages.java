@@ -109,6 +109,12 @@ public final class ComponentPages {
         return this;
     }
 
+    /** Adds a check to {@code /livez} and the other two. To be called before requests come. */
+    public ComponentPages withLiveness(String name, BooleanSupplier check) {
+        checks.values().forEach(ofPath -> ofPath.put(name, check));
+        return this;
+    }
+
     private static Map<String, BooleanSupplier> withPing(Map<String, BooleanSupplier> checks) {
         Map<String, BooleanSupplier> all = new TreeMap<>(checks);
         all.put("ping", () -> true);

@@ -92,7 +92,8 @@ public final class SecurePort implements AutoCloseable {
             return bootstrap.bind(new InetSocketAddress(InetAddress.getByName(serving.address()), serving.port()))
                     .syncUninterruptibly().channel();
         } catch (Exception e) { // Netty throws the IOException unchecked
-            throw new IOException("cannot listen on " + serving.address() + ":" + serving.port() + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot listen on " + serving.address() + ":" + serving.port() + ": " + e.getMessage(), e);
         }
     }
 

@@ -103,7 +103,8 @@ public final class ServerExchange {
     /** The request as the pages of every component see it. */
     public ComponentPages.Request asked() {
         int question = target.indexOf('?');
-        return new ComponentPages.Request(method, path(), question < 0 ? null : target.substring(question + 1), certificate,
+        return new ComponentPages.Request(method, path(), question < 0 ? null : target.substring(question + 1),
+                certificate,
                 headers.get(HttpHeaderNames.AUTHORIZATION), String.join(",", headers.getAll(HttpHeaderNames.ACCEPT)));
     }
 
@@ -134,7 +135,8 @@ public final class ServerExchange {
     private void send(FullHttpResponse response) {
         HttpUtil.setKeepAlive(response, keepAlive);
         done.run();
-        channel.writeAndFlush(response).addListener(keepAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
+        channel.writeAndFlush(response)
+                .addListener(keepAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
     }
 
     /** Begins an answer whose body follows in pieces; the connection is closed after it. */

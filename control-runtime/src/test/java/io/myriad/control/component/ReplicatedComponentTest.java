@@ -5,21 +5,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ClientConnection;
+import io.myriad.control.client.Resources;
 import io.myriad.control.client.ScriptedServer;
 import io.myriad.control.client.ScriptedServer.Call;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.informer.InformerSpec;
+import io.myriad.control.informer.ObjectKey;
 import io.myriad.control.serving.Serving;
 import io.myriad.testing.Await;
 
@@ -37,6 +45,7 @@ class ReplicatedComponentTest {
             """;
 
     private final AtomicInteger writes = new AtomicInteger();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
     @TempDir
     Path directory;
@@ -68,7 +77,12 @@ class ReplicatedComponentTest {
         try {
             while (true) {
                 Call call = server.next();
-                if (call.method().equals("GET")) {
+                if (call.path().endsWith("/events")) {
+                    events.add(call.body());
+                    call.answer(201, "{}");
+                } else if (call.path().endsWith("/configmaps/broken")) {
+                    call.answer(200, "{'kind':'ConfigMap','metadata':{'namespace':'d','name':'broken','uid':'u'}}");
+                } else if (call.method().equals("GET")) {
                     if (call.query("watch").isEmpty()) {
                         call.refuse(404, "NotFound");
                     }
@@ -101,6 +115,52 @@ class ReplicatedComponentTest {
                 Await.until("the workers run", component::isLeading);
                 assertThat(component.leader()).isEqualTo(component.identity());
             }
+            answers.interrupt();
+        }
+    }
+
+    private ReplicatedComponent component(ScriptedServer server, boolean elected) throws IOException {
+        Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(server.uri()));
+        LeaderElection election = new LeaderElection(elected, "kube-system", "test", Duration.ofSeconds(15),
+                Duration.ofSeconds(10), Duration.ofSeconds(2));
+        return new ReplicatedComponent(
+                new ReplicatedComponent.Settings("test", new ClientConnection(kubeconfig, List.of()),
+                        "test/1", election, new Serving("127.0.0.1", 0, null, null, null)),
+                new SimpleMeterRegistry(), () -> "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void isNotLiveWhenItsWorkersCannotStart(boolean elected) throws Exception {
+        try (ScriptedServer server = new ScriptedServer(); ReplicatedComponent component = component(server, elected)) {
+            Thread answers = Thread.startVirtualThread(() -> serve(server));
+            component.start(new SlowWorkers(new CountDownLatch(1) {
+                @Override
+                public void await() {
+                    throw new StackOverflowError("a defect");
+                }
+            }));
+
+            Await.until("it is not live", () -> !component.isLive());
+            assertThat(component.problem().orElseThrow()).startsWith("cannot start");
+            component.close();
+            answers.interrupt();
+        }
+    }
+
+    @Test
+    void anObjectThatCannotBeProcessedGetsAnEvent() throws Exception {
+        try (ScriptedServer server = new ScriptedServer(); ReplicatedComponent component = component(server, false)) {
+            Thread answers = Thread.startVirtualThread(() -> serve(server));
+            component.start(new SlowWorkers(new CountDownLatch(0)));
+
+            component.informers().informer(InformerSpec.of(Resources.CONFIG_MAPS, ApiObject::name))
+                    .reportFailure(new ObjectKey("d", "broken"), new StackOverflowError("too deep"));
+
+            assertThat(events.take()).contains("\"Warning\"", "FailedProcessing", "too deep", "\"uid\":\"u\"",
+                    "\"ConfigMap\"");
+            assertThat(component.isLive()).isTrue();
+            component.close();
             answers.interrupt();
         }
     }

@@ -20,6 +20,7 @@ class ElectionLoopTest {
     private final CompletableFuture<Integer> leading = new CompletableFuture<>();
     private final AtomicReference<LeaseRecord> lease = new AtomicReference<>();
     private volatile boolean reachable = true;
+    private volatile boolean broken;
 
     private final LeaseStore store = new LeaseStore() {
         @Override
@@ -41,6 +42,9 @@ class ElectionLoopTest {
         }
 
         private void check() {
+            if (broken) {
+                throw new StackOverflowError("a defect");
+            }
             if (!reachable) {
                 throw new TransportException("no server", false, null);
             }
@@ -77,5 +81,11 @@ class ElectionLoopTest {
         leading.join();
         reachable = false;
         assertTimeoutPreemptively(LIMIT, loop::close);
+    }
+
+    @Test
+    void anErrorEndsTheLoopVisibly() {
+        broken = true;
+        assertThat(start().ended()).succeedsWithin(LIMIT);
     }
 }

@@ -17,9 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.ScriptedServer;
 import io.myriad.control.client.ScriptedServer.Call;
+import io.myriad.control.client.Selection;
+import io.myriad.control.client.WatchListener;
+import io.myriad.control.client.WatchOptions;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +40,7 @@ class InformerBehaviourTest {
             () -> System.nanoTime() + aheadNanos.get(), new Random(1), 1, 20);
     private final Informer<String> informer = factory.informer(InformerSpec.of(Resources.CONFIG_MAPS, object -> {
         if (object.name().equals("unreadable")) {
-            throw new IllegalStateException("unreadable");
+            throw new StackOverflowError("unreadable");
         }
         return object.resourceVersion();
     }));
@@ -47,7 +52,7 @@ class InformerBehaviourTest {
             public void added(ObjectKey key, String now, boolean initial) {
                 heard.add((initial ? "initial " : "added ") + key.name() + " " + now);
                 if (key.name().equals("poison")) {
-                    throw new IllegalStateException("a handler's defect");
+                    throw new StackOverflowError("a handler's defect");
                 }
             }
 
@@ -285,6 +290,50 @@ class InformerBehaviourTest {
         Call call = resumed(10);
         call.event("DELETED", object("a", 11));
         hears("deleted a");
+    }
+
+    @Test
+    void anErrorOfAnExtractorIndexOrHandlerFailsOneObjectAndIsReported() throws Exception {
+        BlockingQueue<String> failed = new LinkedBlockingQueue<>();
+        factory.onFailure((resource, key, failure) -> failed.add(key.name()));
+        Index<String> index = new Index<>("broken", (key, value) -> {
+            if (key.name().equals("unindexable")) {
+                throw new AssertionError("an index's defect");
+            }
+            return List.of("all");
+        });
+        Informer<String> indexed = factory
+                .informer(InformerSpec.of(Resources.CONFIG_MAPS, ApiObject::name).indexed(index));
+        Call call = begin();
+        call.event("ADDED", object("unreadable", 11));
+        call.event("ADDED", object("poison", 12));
+        call.event("ADDED", object("unindexable", 13));
+        call.event("ADDED", object("c", 14));
+
+        hears("added poison 12", "added unindexable 13", "added c 14");
+        Await.until("the other informer has all", () -> indexed.hasSeen(14));
+        assertThat(failed).containsExactly("unreadable", "poison", "unindexable");
+        assertThat(indexed.byIndex(index, "all")).containsExactlyInAnyOrder("a", "b", "unreadable", "poison", "c");
+    }
+
+    @Test
+    void anErrorOfAWatchListenerEndsItsWatchWithTheCause() throws Exception {
+        CompletableFuture<Throwable> closed = new CompletableFuture<>();
+        client.watch(ApiPath.of(Resources.CONFIG_MAPS), Selection.ALL, new WatchOptions("1", false, 60),
+                new WatchListener() {
+                    @Override
+                    public void event(EventType type, ApiObject object) {
+                        throw new StackOverflowError("a listener's defect");
+                    }
+
+                    @Override
+                    public void closed(Throwable why) {
+                        closed.complete(why);
+                    }
+                });
+        server.next().event("ADDED", object("a", 2));
+
+        assertThat(closed.get(30, TimeUnit.SECONDS)).hasRootCauseMessage("a listener's defect");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -258,19 +259,22 @@ class WorkQueueTest {
         WorkQueue<String> real = new WorkQueue<>("real", 10, new WorkQueue.Retry(1, 5), System::nanoTime, new Random(1),
                 new QueueMetrics("failing", registry));
         AtomicInteger attempts = new AtomicInteger();
+        List<String> defects = new CopyOnWriteArrayList<>();
         CountDownLatch done = new CountDownLatch(1);
         Workers<String> workers = Workers.start(real, 1, key -> {
             switch (attempts.incrementAndGet()) {
                 case 1 -> throw new StatusException(Status.conflict("pods", "x", "it has changed"));
                 case 2 -> throw new IllegalStateException("a defect");
+                case 3 -> throw new StackOverflowError("too deep");
                 default -> done.countDown();
             }
             return Reconciler.DONE;
-        });
+        }, (key, failure) -> defects.add(failure.getMessage()));
         real.add("a");
         assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
         workers.stop(1000).get(10, TimeUnit.SECONDS);
-        assertThat(attempts).hasValue(3);
+        assertThat(attempts).hasValue(4);
+        assertThat(defects).containsExactly("a defect", "too deep");
     }
 
     @Test

@@ -1,24 +1,24 @@
 package io.myriad.control.serving;
 
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.asn1.x500.X500Name;
-import io.myriad.certificates.Credential;
-import java.security.cert.X509Certificate;
-import java.util.Date;
 import java.math.BigInteger;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.Credential;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.serving.ClientAuthorizer.Access;
 import io.myriad.control.serving.ClientAuthorizer.Decision;
@@ -68,9 +68,10 @@ class ClientAuthorizerTest {
     void keepsAllGroupsThatShareOnePartOfTheSubject() throws Exception {
         Credential key = CertificateAuthority.create("test", Clock.systemUTC()).credential();
         X500Name subject = new X500Name("O=developers+O=system:monitoring,CN=prometheus");
-        X509Certificate certificate = new JcaX509CertificateConverter().getCertificate(new JcaX509v3CertificateBuilder(subject,
-                BigInteger.ONE, new Date(0), new Date(0), subject, key.certificate().getPublicKey())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey())));
+        X509Certificate certificate = new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(subject,
+                        BigInteger.ONE, new Date(0), new Date(0), subject, key.certificate().getPublicKey())
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey())));
 
         assertThat(authorizer.authorize(certificate, null, METRICS)).isEqualTo(Decision.YES);
         assertThat(asked.getFirst().path("spec").path("groups")).hasSize(3);

@@ -46,9 +46,10 @@ class ComponentServerTest {
         Path authorities = directory.resolve("ca.crt");
         Files.writeString(authorities, authority.credential().certificatePem());
         return ComponentServer.start(new Serving("127.0.0.1", 0, certificate, key, authorities),
-                new ComponentPages(Map.of("informers", ready::get), () -> "a 1\n", readers).with(Map.of("/metrics/broken", () -> {
-                    throw new StackOverflowError("too deep");
-                })));
+                new ComponentPages(Map.of("informers", ready::get), () -> "a 1\n", readers)
+                        .with(Map.of("/metrics/broken", () -> {
+                            throw new StackOverflowError("too deep");
+                        })));
     }
 
     private HttpResponse<String> get(ComponentServer server, String path) throws Exception {
@@ -116,7 +117,8 @@ class ComponentServerTest {
             assertThat(get(server, "/metrics", authority.issueClient("other", List.of())).statusCode())
                     .isEqualTo(403);
             assertThat(get(server, "/metrics").statusCode()).isEqualTo(401);
-            assertThat(get(server, "/metrics/broken", authority.issueClient("prometheus", List.of())).statusCode()).isEqualTo(500);
+            assertThat(get(server, "/metrics/broken", authority.issueClient("prometheus", List.of())).statusCode())
+                    .isEqualTo(500);
         }
     }
 

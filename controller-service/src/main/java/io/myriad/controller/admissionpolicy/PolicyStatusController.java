@@ -48,7 +48,7 @@ public final class PolicyStatusController implements LoopController {
         // Only those that have to be checked are kept.
         this.policies = context.informers().own(InformerSpec.<ObjectNode>of(Resources.VALIDATING_ADMISSION_POLICIES,
                 object -> isChecked(object.tree()) ? null : object.copy()));
-        this.loop = new ControlLoop<>(context, workers, policies::keys, this::reconcile);
+        this.loop = ControlLoop.over(policies, context, workers, this::reconcile);
         policies.addHandler(InformerHandler.ofKey(loop::enqueue));
     }
 

@@ -23,7 +23,7 @@ public final class TokenCleaner implements LoopController {
     public TokenCleaner(ControllerContext context) {
         this.context = context;
         this.tokens = BootstrapToken.informer(context.informers());
-        this.loop = new ControlLoop<>(context, 1, tokens::keys, this::reconcile);
+        this.loop = ControlLoop.over(tokens, context, 1, this::reconcile);
         tokens.addHandler(ControlLoop.enqueueing(loop));
     }
 

@@ -30,7 +30,7 @@ public final class PodCertificateRequestCleanerController implements LoopControl
         this.context = context;
         this.requests = context.informers().own(InformerSpec.of(Resources.POD_CERTIFICATE_REQUESTS,
                 object -> new Request(object.uid(), Instant.ofEpochSecond(object.bytes().creationSeconds()))));
-        this.loop = new ControlLoop<>(context, 1, requests::keys, this::reconcile);
+        this.loop = ControlLoop.over(requests, context, 1, this::reconcile);
         requests.addHandler(ControlLoop.enqueueing(loop));
     }
 

@@ -35,7 +35,7 @@ public final class SigningRequestApprovingController implements LoopController {
     public SigningRequestApprovingController(ControllerContext context) {
         this.context = context;
         this.requests = SigningRequest.informer(context.informers());
-        this.loop = new ControlLoop<>(context, WORKERS, requests::keys, this::reconcile);
+        this.loop = ControlLoop.over(requests, context, WORKERS, this::reconcile);
         requests.addHandler(ControlLoop.enqueueing(loop));
     }
 

@@ -20,7 +20,7 @@ public final class SigningRequestCleanerController implements LoopController {
     public SigningRequestCleanerController(ControllerContext context) {
         this.context = context;
         this.requests = SigningRequest.informer(context.informers());
-        this.loop = new ControlLoop<>(context, 1, requests::keys, this::reconcile);
+        this.loop = ControlLoop.over(requests, context, 1, this::reconcile);
         requests.addHandler(ControlLoop.enqueueing(loop));
     }
 

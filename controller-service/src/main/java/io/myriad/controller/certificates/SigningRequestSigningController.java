@@ -53,7 +53,7 @@ public final class SigningRequestSigningController implements LoopController {
             issuers.put(one.getKey().signerName(), new Issuer(one.getKey(), one.getValue()));
         }
         this.requests = SigningRequest.informer(context.informers());
-        this.loop = new ControlLoop<>(context, WORKERS, requests::keys, this::reconcile);
+        this.loop = ControlLoop.over(requests, context, WORKERS, this::reconcile);
         requests.addHandler(ControlLoop.enqueueing(loop));
     }
 

@@ -34,7 +34,7 @@ public final class ClusterRoleAggregationController implements LoopController {
     public ClusterRoleAggregationController(ControllerContext context) {
         this.context = context;
         this.roles = context.informers().clusterRoles();
-        this.loop = new ControlLoop<>(context, WORKERS, roles::keys, this::reconcile);
+        this.loop = ControlLoop.over(roles, context, WORKERS, this::reconcile);
         // Which roles select which is not indexed: there are dozens, and they hardly ever change.
         roles.addHandler(InformerHandler.ofKey(changed -> roles.keys().forEach(loop::enqueue)));
     }

@@ -29,7 +29,7 @@ public final class CronJobController implements LoopController {
         this.cronJobs = context.informers().cronJobs();
         this.jobs = context.informers().jobs();
         this.writer = new CronJobWriter(context, writes);
-        this.loop = new ControlLoop<>(context, workers, cronJobs::keys, this::reconcile);
+        this.loop = ControlLoop.over(cronJobs, context, workers, this::reconcile);
         cronJobs.addHandler(new CronJobHandler());
         jobs.addHandler(new JobHandler());
     }

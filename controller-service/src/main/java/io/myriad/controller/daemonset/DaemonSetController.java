@@ -76,7 +76,7 @@ public final class DaemonSetController implements LoopController {
         this.writer = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.DAEMON_SETS, context.client(), pods, writer, writes);
         this.deleted = new DeletedPods(context.informers().pods());
-        this.loop = new ControlLoop<>(context, workers, sets::keys, this::reconcile);
+        this.loop = ControlLoop.over(sets, context, workers, this::reconcile);
         this.history = new RevisionHistory(Resources.DAEMON_SETS, KIND, DaemonPods.HASH, context, writes,
                 loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));

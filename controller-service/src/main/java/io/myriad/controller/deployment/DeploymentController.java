@@ -59,7 +59,7 @@ public final class DeploymentController implements LoopController {
         this.replicaSets = context.informers().replicaSets();
         this.pods = context.informers().pods();
         this.recorder = context.recorder(context.name());
-        this.loop = new ControlLoop<>(context, workers, deployments::keys, this::reconcile);
+        this.loop = ControlLoop.over(deployments, context, workers, this::reconcile);
         deployments.addHandler(ControlLoop.enqueueing(loop));
         replicaSets.addHandler(new ReplicaSetHandler());
         pods.addHandler(new PodHandler());

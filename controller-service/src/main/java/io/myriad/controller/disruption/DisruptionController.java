@@ -51,7 +51,7 @@ public final class DisruptionController implements Controller {
         this.pods = context.informers().pods();
         this.scales = new Scales(discovery, context);
         this.recorder = context.recorder("controllermanager");
-        this.loop = new ControlLoop<>(context, workers, budgets::keys, this::reconcile);
+        this.loop = ControlLoop.over(budgets, context, workers, this::reconcile);
         this.stale = new StaleDisruptions(context.named(context.name() + "-stale-pods"));
         budgets.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new PodHandler());

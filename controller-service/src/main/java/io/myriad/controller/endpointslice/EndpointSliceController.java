@@ -62,7 +62,7 @@ public final class EndpointSliceController implements LoopController {
         this.nodes = context.informers().nodes();
         this.slices = context.informers().endpointSlices();
         this.metrics = new SliceMetrics(context.registry());
-        this.loop = new ControlLoop<>(context, workers, services::keys, this::reconcile);
+        this.loop = ControlLoop.over(services, context, workers, this::reconcile);
         services.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new PodServices(services, key -> loop.enqueueAfter(key, BATCH_MILLIS)));
         slices.addHandler(new SliceHandler());

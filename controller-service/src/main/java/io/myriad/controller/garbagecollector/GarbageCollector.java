@@ -118,7 +118,7 @@ public final class GarbageCollector implements Controller {
                 } catch (StatusException | TransportException e) {
                     log.warn("Discovery failed, retrying: {}", e.getMessage());
                     java.util.concurrent.locks.LockSupport.parkNanos(DISCOVERY_RETRY_NANOS);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     ready.completeExceptionally(e);
                 }
             }

@@ -56,7 +56,7 @@ public final class JobController implements Controller {
         PodWriter podWriter = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.JOBS, context.client(), pods, podWriter, writes, JobPod.FINALIZER);
         this.writer = new JobWriter(context, podWriter, recorder, writes, metrics);
-        this.loop = new ControlLoop<>(context, workers, RETRY, jobs::keys, this::reconcile);
+        this.loop = ControlLoop.over(jobs, context, workers, RETRY, this::reconcile);
         this.orphans = new TrackedOrphans(workers, podWriter, context);
         jobs.addHandler(new JobHandler());
         pods.addHandler(new OwnerWaker("Job", jobs, this::podsChanged,

@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.control.queue.QueueMetrics;
@@ -34,6 +36,7 @@ public final class ControlLoop<K> implements Controller {
     private final WorkQueue.Retry retry;
     private final Supplier<? extends Collection<K>> everything;
     private final Reconciler<K> reconciler;
+    private final BiConsumer<K, Throwable> onDefect;
     private final ControllerContext context;
     private final QueueMetrics metrics;
     private final ArrayDeque<Latest<K>> latest = new ArrayDeque<>();
@@ -47,12 +50,25 @@ public final class ControlLoop<K> implements Controller {
      */
     public ControlLoop(ControllerContext context, int workerCount, Supplier<? extends Collection<K>> everything,
             Reconciler<K> reconciler) {
-        this(context, workerCount, WorkQueue.Retry.DEFAULT, everything, reconciler);
+        this(context, workerCount, WorkQueue.Retry.DEFAULT, everything, reconciler, (key, failure) -> {});
     }
 
-    /** A loop with its own delays after failures. */
-    public ControlLoop(ControllerContext context, int workerCount, WorkQueue.Retry retry,
-            Supplier<? extends Collection<K>> everything, Reconciler<K> reconciler) {
+    /** A loop over the objects of an informer. One whose reconciliation fails unexpectedly gets an event. */
+    public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
+            Reconciler<ObjectKey> reconciler) {
+        return over(objects, context, workerCount, WorkQueue.Retry.DEFAULT, reconciler);
+    }
+
+    /** The same with its own delays after failures. */
+    public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
+            WorkQueue.Retry retry,
+            Reconciler<ObjectKey> reconciler) {
+        return new ControlLoop<>(context, workerCount, retry, objects::keys, reconciler, objects::reportFailure);
+    }
+
+    private ControlLoop(ControllerContext context, int workerCount, WorkQueue.Retry retry,
+            Supplier<? extends Collection<K>> everything, Reconciler<K> reconciler, BiConsumer<K, Throwable> onDefect) {
+        this.onDefect = onDefect;
         this.name = context.name();
         this.workerCount = workerCount;
         this.retry = retry;
@@ -115,7 +131,7 @@ public final class ControlLoop<K> implements Controller {
             latest.stream().filter(last -> now - last.nanos <= LATEST_NANOS).forEach(last -> started.add(last.key));
             latest.clear();
         }
-        workers = Workers.start(started, workerCount, reconciler);
+        workers = Workers.start(started, workerCount, reconciler, onDefect);
         context.afterStart().execute(() -> everything.get().forEach(started::addWithLowPriority));
     }
 

@@ -65,7 +65,7 @@ public final class NamespaceController implements LoopController {
         this.discovery = discovery;
         this.namespaces = context.informers().namespaces();
         this.pods = context.informers().pods();
-        this.loop = new ControlLoop<>(context, workers, namespaces::keys, this::reconcile);
+        this.loop = ControlLoop.over(namespaces, context, workers, this::reconcile);
         namespaces.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new InformerHandler<>() {
             @Override

@@ -52,7 +52,7 @@ public final class NodeIpamController implements LoopController {
         this.options = options;
         this.events = context.recorder("cidrAllocator");
         this.nodes = context.informers().own(InformerSpec.of(Resources.NODES, NodeIpamController::read));
-        this.loop = new ControlLoop<>(context, WORKERS, nodes::keys, this::reconcile);
+        this.loop = ControlLoop.over(nodes, context, WORKERS, this::reconcile);
         // Upstream shows no other controller here.
         context.registry().gauge("running_managed_controllers",
                 Tags.of("name", "nodeipam", "manager", "kube-controller-manager"), loop,

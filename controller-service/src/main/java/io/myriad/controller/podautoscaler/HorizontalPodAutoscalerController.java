@@ -43,7 +43,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         this.tools = new ScalingRound.Tools(context.client(), discovery, new MetricsClient(context.client(), discovery),
                 new TargetPods(context.client()), context.recorder("horizontal-pod-autoscaler"), options,
                 new AutoscalerMetrics(context.registry()));
-        this.loop = new ControlLoop<>(context, workers, autoscalers::keys, this::reconcile);
+        this.loop = ControlLoop.over(autoscalers, context, workers, this::reconcile);
         autoscalers.addHandler(new InformerHandler<>() {
             @Override
             public void added(ObjectKey key, CachedObject now, boolean initial) {

@@ -83,7 +83,7 @@ public final class ReplicaSetController implements LoopController {
         this.writer = new PodWriter(context.client(), context.recorder(variant.eventSource));
         this.claimer = new PodClaimer(variant.resource, context.client(), pods, writer, writes);
         this.deleted = new DeletedPods(context.informers().pods());
-        this.loop = new ControlLoop<>(context, workers, workloads::keys, this::reconcile);
+        this.loop = ControlLoop.over(workloads, context, workers, this::reconcile);
         workloads.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new OwnerWaker(variant.kind, workloads, loop::enqueue, this::count));
     }

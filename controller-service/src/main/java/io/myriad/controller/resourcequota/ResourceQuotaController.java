@@ -51,7 +51,7 @@ public final class ResourceQuotaController implements LoopController {
         this.discovery = discovery;
         this.quotas = context.informers().own(InformerSpec
                 .<ObjectKey>of(QUOTAS, quota -> new ObjectKey(quota.namespace(), quota.name())).indexed(BY_NAMESPACE));
-        this.loop = new ControlLoop<>(context, WORKERS, quotas::keys, this::reconcile);
+        this.loop = ControlLoop.over(quotas, context, WORKERS, this::reconcile);
         quotas.addHandler(ControlLoop.enqueueing(loop));
         context.informers().pods().addHandler(new InformerHandler<>() {
             @Override

@@ -53,7 +53,7 @@ public final class RootCaCertificatePublisher implements LoopController {
         this.namespaces = context.informers().namespaces();
         this.configMaps = context.informers().own(InformerSpec.of(Resources.CONFIG_MAPS, this::isRight)
                 .select(Selection.fields("metadata.name=" + CONFIG_MAP)));
-        this.loop = new ControlLoop<>(context, WORKERS, namespaces::keys, this::reconcile);
+        this.loop = ControlLoop.over(namespaces, context, WORKERS, this::reconcile);
         namespaces.addHandler(ControlLoop.enqueueing(loop));
         configMaps.addHandler(InformerHandler.ofKey(key -> loop.enqueue(ObjectKey.of(key.namespace()))));
     }

@@ -34,7 +34,7 @@ public final class ServiceAccountController implements LoopController {
         this.namespaces = context.informers().namespaces();
         this.accounts = context.informers().own(InformerSpec.<Boolean>of(Resources.SERVICE_ACCOUNTS, object -> true)
                 .select(Selection.fields("metadata.name=" + DEFAULT)));
-        this.loop = new ControlLoop<>(context, WORKERS, namespaces::keys, this::reconcile);
+        this.loop = ControlLoop.over(namespaces, context, WORKERS, this::reconcile);
         namespaces.addHandler(ControlLoop.enqueueing(loop));
         accounts.addHandler(new InformerHandler<>() {
             @Override

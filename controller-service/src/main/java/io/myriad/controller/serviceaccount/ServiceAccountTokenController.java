@@ -61,7 +61,7 @@ public final class ServiceAccountTokenController implements LoopController {
                 object -> object.tree().path("metadata").path("uid").asString("")));
         this.secrets = context.informers().own(InformerSpec.of(Resources.SECRETS, this::read)
                 .select(Selection.fields("type=" + TYPE)).indexed(BY_ACCOUNT));
-        this.loop = new ControlLoop<>(context, workers, secrets::keys, this::reconcile);
+        this.loop = ControlLoop.over(secrets, context, workers, this::reconcile);
         secrets.addHandler(ControlLoop.enqueueing(loop));
         accounts.addHandler(InformerHandler.ofKey(account -> secrets
                 .byIndex(BY_ACCOUNT, account.namespace() + "/" + account.name())

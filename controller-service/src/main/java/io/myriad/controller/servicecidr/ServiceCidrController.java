@@ -42,7 +42,7 @@ public final class ServiceCidrController implements LoopController {
         this.addresses = context.informers()
                 .own(InformerSpec.of(Resources.IP_ADDRESSES, object -> Cidr.ofAddress(object.name()))
                         .select(Selection.labels("ipaddress.kubernetes.io/managed-by=ipallocator.k8s.io")));
-        this.loop = new ControlLoop<>(context, WORKERS, ranges::keys, this::reconcile);
+        this.loop = ControlLoop.over(ranges, context, WORKERS, this::reconcile);
         ranges.addHandler(InformerHandler.ofKey(changed -> {
             loop.enqueue(changed);
             wakeDeleted();

@@ -50,8 +50,8 @@ public final class SimulatedProvisioner implements Controller {
         this.classes = context.informers().storageClasses();
         this.nodes = context.informers().nodes();
         this.recorder = context.recorder(NAME);
-        this.claimLoop = new ControlLoop<>(context, WORKERS, claims::keys, this::provide);
-        this.volumeLoop = new ControlLoop<>(context.named(context.name() + "-volumes"), WORKERS, volumes::keys,
+        this.claimLoop = ControlLoop.over(claims, context, WORKERS, this::provide);
+        this.volumeLoop = ControlLoop.over(volumes, context.named(context.name() + "-volumes"), WORKERS,
                 this::delete);
         claims.addHandler(ControlLoop.enqueueing(claimLoop));
         volumes.addHandler(ControlLoop.enqueueing(volumeLoop));

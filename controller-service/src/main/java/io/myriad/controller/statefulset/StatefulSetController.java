@@ -73,7 +73,7 @@ public final class StatefulSetController implements LoopController {
         this.claimer = new PodClaimer(Resources.STATEFUL_SETS, context.client(), pods, writer, writes);
         this.claims = new PodClaims.Access(context.client(), context.informers().volumeClaims(), recorder);
         this.deleted = new DeletedPods(context.informers().pods());
-        this.loop = new ControlLoop<>(context, workers, sets::keys, this::reconcile);
+        this.loop = ControlLoop.over(sets, context, workers, this::reconcile);
         this.history = new RevisionHistory(Resources.STATEFUL_SETS, KIND, "controller.kubernetes.io/hash", context,
                 writes, loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));

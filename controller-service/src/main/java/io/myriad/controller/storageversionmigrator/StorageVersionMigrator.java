@@ -56,7 +56,7 @@ public final class StorageVersionMigrator implements LoopController {
         this.discovery = discovery;
         this.migrations = context.informers()
                 .own(InformerSpec.of(MIGRATIONS, object -> Migration.of(object.tree())));
-        this.loop = new ControlLoop<>(context, WORKERS, migrations::keys, this::reconcile);
+        this.loop = ControlLoop.over(migrations, context, WORKERS, this::reconcile);
         migrations.addHandler(InformerHandler.ofKey(changed -> migrations.keys().forEach(loop::enqueue)));
     }
 

@@ -33,7 +33,7 @@ public final class TtlController implements LoopController {
         this.context = context;
         this.nodes = context.informers().own(InformerSpec.of(Resources.NODES,
                 node -> node.annotations().getOrDefault(ANNOTATION, "").intern()));
-        this.loop = new ControlLoop<>(context, WORKERS, nodes::keys, this::reconcile);
+        this.loop = ControlLoop.over(nodes, context, WORKERS, this::reconcile);
         nodes.addHandler(ControlLoop.enqueueing(loop));
     }
 

@@ -35,7 +35,7 @@ public final class TtlAfterFinishedController implements LoopController {
     public TtlAfterFinishedController(int workers, ControllerContext context) {
         this.context = context;
         this.jobs = context.informers().jobs();
-        this.loop = new ControlLoop<>(context, workers, jobs::keys, this::reconcile);
+        this.loop = ControlLoop.over(jobs, context, workers, this::reconcile);
         this.delay = Timer.builder("ttl_after_finished_controller_job_deletion_duration")
                 .description("The time it took to delete the job since it became eligible for deletion")
                 .serviceLevelObjectives(BOUNDS).register(context.registry());

@@ -55,7 +55,7 @@ final class ClaimBinder implements LoopController {
         this.pods = context.informers().pods();
         this.recorder = recorder;
         this.writes = new VolumeWrites<>(context);
-        this.loop = new ControlLoop<>(context, WORKERS, claims::keys, this::reconcile);
+        this.loop = ControlLoop.over(claims, context, WORKERS, this::reconcile);
         claims.addHandler(ControlLoop.enqueueing(loop));
         volumes.addHandler(new VolumeHandler());
         pods.addHandler(new InformerHandler<>() {

@@ -35,7 +35,7 @@ final class VolumeReclaimer implements LoopController {
         this.claims = context.informers().volumeClaims();
         this.recorder = recorder;
         this.writes = new VolumeWrites<>(context);
-        this.loop = new ControlLoop<>(context, WORKERS, volumes::keys, this::reconcile);
+        this.loop = ControlLoop.over(volumes, context, WORKERS, this::reconcile);
         volumes.addHandler(ControlLoop.enqueueing(loop));
         claims.addHandler(new InformerHandler<>() {
             @Override

@@ -31,7 +31,7 @@ public final class AttributesClassProtectionController implements LoopController
         this.classes = context.informers().volumeAttributesClasses();
         this.claims = context.informers().volumeClaims();
         this.volumes = context.informers().volumes();
-        this.loop = new ControlLoop<>(context, WORKERS, classes::keys, this::reconcile);
+        this.loop = ControlLoop.over(classes, context, WORKERS, this::reconcile);
         classes.addHandler(ControlLoop.enqueueing(loop));
         claims.addHandler(new InformerHandler<>() {
             @Override

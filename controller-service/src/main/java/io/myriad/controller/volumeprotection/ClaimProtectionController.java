@@ -44,7 +44,7 @@ public final class ClaimProtectionController implements LoopController {
                 "kubernetes.io/pvc-protection");
         this.claims = context.informers().volumeClaims();
         this.pods = context.informers().pods();
-        this.loop = new ControlLoop<>(context, WORKERS, claims::keys, this::reconcile);
+        this.loop = ControlLoop.over(claims, context, WORKERS, this::reconcile);
         claims.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new PodHandler());
     }

@@ -20,7 +20,7 @@ public final class VolumeProtectionController implements LoopController {
     public VolumeProtectionController(ControllerContext context) {
         this.protection = new Protection(context.client(), Resources.PERSISTENT_VOLUMES, "kubernetes.io/pv-protection");
         this.volumes = context.informers().volumes();
-        this.loop = new ControlLoop<>(context, WORKERS, volumes::keys, this::reconcile);
+        this.loop = ControlLoop.over(volumes, context, WORKERS, this::reconcile);
         volumes.addHandler(ControlLoop.enqueueing(loop));
     }
 

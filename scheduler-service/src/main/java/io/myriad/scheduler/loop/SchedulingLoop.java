@@ -143,7 +143,21 @@ public final class SchedulingLoop {
 
     // ---- what is seen
 
+    /** An input that cannot be applied fails alone. */
     private void take(Input input, long nowMillis) {
+        try {
+            apply(input, nowMillis);
+        } catch (RuntimeException | Error e) {
+            if (input instanceof Input.PodSeen seen && seen.now() != null) {
+                log.error("Failed to process pod {}", seen.now().key(), e);
+                writer.event(seen.now(), true, "FailedScheduling", "Scheduling", "Cannot process the pod: " + e);
+            } else {
+                log.error("Failed to process {}", input.getClass().getSimpleName(), e);
+            }
+        }
+    }
+
+    private void apply(Input input, long nowMillis) {
         switch (input) {
             case Input.PodSeen seen -> podSeen(seen, nowMillis);
             case Input.NodeSeen seen -> nodeSeen(seen, nowMillis);
@@ -387,10 +401,16 @@ public final class SchedulingLoop {
             listener.attempted("error", queued, System.nanoTime() - startNanos);
             queue.failed(queued, nowMillis);
             explain(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.error("Failed to schedule pod {}", pod.key(), e);
+            Pod assumed = placed.get(pod.uid());
+            if (assumed != null && binding.containsKey(pod.uid())) {
+                bound(new Input.Bound(assumed, Input.Bound.Outcome.FAILED, e.toString()), nowMillis);
+                return true;
+            }
             listener.attempted("error", queued, System.nanoTime() - startNanos);
             queue.failed(queued, nowMillis);
+            explain(pod, "SchedulerError", e.toString(), "");
         }
         return true;
     }

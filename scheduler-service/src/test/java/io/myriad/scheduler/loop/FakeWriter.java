@@ -50,6 +50,9 @@ final class FakeWriter implements PodWriter {
 
     @Override
     public void bind(Pod pod) {
+        if (pod.name().equals("poison")) {
+            throw new StackOverflowError("too deep");
+        }
         bound.add(pod);
     }
 

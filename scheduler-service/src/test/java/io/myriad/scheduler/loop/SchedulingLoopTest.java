@@ -82,6 +82,23 @@ class SchedulingLoopTest {
     }
 
     @Test
+    void anErrorFailsOnePodOrInputAlone() {
+        nodeSeen(node("a").build());
+        loop.submit(new Input.Leading(true, new CompletableFuture<>() {
+            @Override
+            public boolean complete(Void value) {
+                throw new StackOverflowError("an input's defect");
+            }
+        }));
+        seen(null, pods().waiting("poison"));
+        seen(null, pods().waiting("p"));
+        step(1);
+
+        assertThat(writer.bound).extracting(Pod::name).containsExactly("p");
+        assertThat(writer.events).containsExactly("Warning FailedScheduling: java.lang.StackOverflowError: too deep");
+    }
+
+    @Test
     void bindsAPodAndSaysSo() {
         nodeSeen(node("a").build());
         seen(null, pods().waiting("p"));

@@ -1,12 +1,8 @@
 package io.myriad.store.server;
 
-import io.myriad.certificates.CertificateSubject;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -19,6 +15,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.certificates.CertificateSubject;
 import io.myriad.store.state.AuthState;
 import io.myriad.store.state.Caller;
 import io.myriad.store.state.StoreError;
