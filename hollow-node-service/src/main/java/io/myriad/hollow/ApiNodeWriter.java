@@ -15,12 +15,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -261,7 +263,9 @@ final class ApiNodeWriter implements NodeApi {
     private static NodeInput registered(int node, int code, boolean created, boolean reported, ObjectNode tree,
             byte[] lease) {
         return new NodeInput.Registered(node, code, created, reported, tree.path("metadata").path("uid").asString(""),
-                tree.path("spec").path("podCIDR").asString(""), lease);
+                tree.path("spec").path("podCIDRs").valueStream().map(JsonNode::asString)
+                        .collect(Collectors.joining(",")),
+                lease);
     }
 
     /** One watch for all nodes: of each only the version is kept at which its status is not as reported, or 0. */

@@ -2,6 +2,7 @@ package io.myriad.hollow;
 
 import java.util.List;
 
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
 import io.myriad.control.client.ClientConnection;
 import io.myriad.control.serving.Serving;
@@ -43,11 +44,31 @@ public record HollowNodeOptions(ClientConnection api, boolean separateConnection
                 flags.integer("--node-lease-duration-seconds", 4, 3_600),
                 flags.millis("--node-status-update-frequency", 0), flags.millis("--pod-start-delay", 0),
                 flags.millis("--pod-stop-delay", 0), flags.isOn("--taint"), kubeletHost(flags, serving),
-                serving.port());
+                serving.port(), clusterRanges(flags));
+        int nodes = flags.integer("--nodes", 0,
+                profile.clusterRanges().isEmpty() ? profile.nodesMax() : Integer.MAX_VALUE);
+        if (nodes > profile.nodesMax()) {
+            throw new InvalidFlagException("--cluster-cidr has room for " + profile.nodesMax() + " nodes with "
+                    + profile.pods() + " pods each, but --nodes is " + nodes + ": use a larger range");
+        }
         return new HollowNodeOptions(ClientConnection.of(flags), flags.isOn("--separate-connections"),
-                flags.integer("--nodes", 0, NodeProfile.nodesMax(profile.pods())), profile,
+                nodes, profile,
                 BehaviorFile.read("--behavior", flags.file("--behavior")), serving,
                 ServiceOptions.of(flags));
+    }
+
+    private static List<Cidr> clusterRanges(Flags flags) {
+        List<String> given = flags.list("--cluster-cidr");
+        try {
+            List<Cidr> ranges = given.stream().map(Cidr::parse).toList();
+            if (ranges.stream().map(Cidr::isIpv4).distinct().count() == ranges.size()) {
+                return ranges;
+            }
+        } catch (IllegalArgumentException e) {
+            // Said below.
+        }
+        throw InvalidFlagException.expecting("--cluster-cidr", String.join(",", given),
+                "a range, or one for each IP family, such as 10.244.0.0/16,fd00:10:244::/48");
     }
 
     /** Nobody can connect to the address that stands for all of a machine. */

@@ -6,10 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
 
 /**
@@ -63,6 +65,7 @@ final class Kubelet {
     private boolean watchesPods;
     private boolean gone;
     private @Nullable PodAddresses addresses;
+    private List<String> hostAddresses = List.of();
 
     Kubelet(int index, KubeletContext context) {
         this.index = index;
@@ -121,10 +124,14 @@ final class Kubelet {
         }
         uid = registered.uid();
         lease = registered.lease();
-        String range = registered.podRange().isEmpty()
-                ? Addresses.podRange(index, context.profile().pods())
-                : registered.podRange();
-        addresses = new PodAddresses(range);
+        List<Cidr> own = context.profile().podRanges(index);
+        List<Cidr> ranges = registered.podRanges().isEmpty()
+                ? own
+                : Stream.of(registered.podRanges().split(",")).map(Cidr::parse).toList();
+        hostAddresses = Addresses.ofNode(index, ranges);
+        if (!watchesPods) {
+            addresses = new PodAddresses(ranges);
+        }
         context.api().nodeEvent(name, uid, "Starting", "Starting kubelet.");
         writeLease();
         if (!watchesPods) {
@@ -134,7 +141,7 @@ final class Kubelet {
         if (registered.created()) {
             context.api().nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
             reportLater();
-        } else if (registered.reported() && !isWrong()) {
+        } else if (registered.reported() && !isWrong() && hostAddresses.equals(Addresses.ofNode(index, own))) {
             // Some time in the interval, which spreads the reports of many nodes.
             reportAfter((long) (context.profile().statusIntervalMillis() * context.random().nextDouble()));
         } else {
@@ -157,7 +164,8 @@ final class Kubelet {
         if (!gone && !reporting) {
             correcting = isWrong();
             context.api().patchNode(index, name,
-                    NodeObjects.heartbeat(context.profile(), correcting, context.clock().instant()));
+                    NodeObjects.heartbeat(context.profile(), name, hostAddresses, correcting,
+                            context.clock().instant()));
             reporting = true;
             lost = false;
         }
@@ -277,9 +285,9 @@ final class Kubelet {
         }
     }
 
-    /** The address of the machine, which pods on the host's network share. */
-    String hostAddress() {
-        return Addresses.ofNode(index);
+    /** The addresses of the machine, which pods on the host's network share. */
+    List<String> hostAddresses() {
+        return hostAddresses;
     }
 
     /** Whether another pod has one of the ports. */

@@ -17,10 +17,10 @@ public sealed interface NodeInput {
      *
      * @param created whether it did not exist before
      * @param reported whether its status is what its kubelet reports
-     * @param podRange its pods' range, empty when it has none
+     * @param podRanges its pods' ranges separated by commas, empty when it has none
      * @param lease its lease as the API has it, a protobuf message; empty when there is none or it is unknown
      */
-    record Registered(int node, int code, boolean created, boolean reported, String uid, String podRange,
+    record Registered(int node, int code, boolean created, boolean reported, String uid, String podRanges,
             byte[] lease)
             implements
                 NodeInput {}

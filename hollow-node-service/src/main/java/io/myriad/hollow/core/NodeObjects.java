@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 import tools.jackson.databind.JsonNode;
@@ -14,6 +15,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.Renewal;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
 
 /** The objects that a kubelet writes about itself: its Node, its status, its Lease. */
@@ -48,9 +50,9 @@ public final class NodeObjects {
                 .put("kubernetes.io/os", "linux").put("node.kubernetes.io/instance-type", "hollow")
                 .put("beta.kubernetes.io/instance-type", "hollow").put(SIMULATED, "true");
         metadata.putObject("annotations").put("volumes.kubernetes.io/controller-managed-attach-detach", "true");
-        String range = Addresses.podRange(index, profile.pods());
-        ObjectNode spec = node.putObject("spec").put("podCIDR", range);
-        spec.putArray("podCIDRs").add(range);
+        List<Cidr> ranges = profile.podRanges(index);
+        ObjectNode spec = node.putObject("spec").put("podCIDR", ranges.getFirst().toString());
+        ranges.stream().map(Cidr::toString).forEach(spec.putArray("podCIDRs")::add);
         if (profile.tainted()) {
             spec.putArray("taints").addObject().put("key", SIMULATED).put("value", "true").put("effect", "NoSchedule");
         }
@@ -63,8 +65,7 @@ public final class NodeObjects {
         }
         conditions(status, true, now);
         ArrayNode addresses = status.putArray("addresses");
-        addresses.addObject().put("type", "InternalIP").put("address", Addresses.ofNode(index));
-        addresses.addObject().put("type", "Hostname").put("address", name);
+        machine(addresses, name, Addresses.ofNode(index, ranges));
         kubelet(profile, addresses, status);
         String machine = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
         status.putObject("nodeInfo").put("machineID", machine.replace("-", "")).put("systemUUID", machine)
@@ -92,6 +93,11 @@ public final class NodeObjects {
         return patch;
     }
 
+    private static void machine(ArrayNode addresses, String name, List<String> hostAddresses) {
+        hostAddresses.forEach(address -> addresses.addObject().put("type", "InternalIP").put("address", address));
+        addresses.addObject().put("type", "Hostname").put("address", name);
+    }
+
     /** Where the node's kubelet answers. Its other addresses are simulated, nobody can connect to them. */
     private static void kubelet(NodeProfile profile, ArrayNode addresses, ObjectNode status) {
         if (!profile.kubeletHost().isEmpty()) {
@@ -109,11 +115,18 @@ public final class NodeObjects {
      *
      * @param turned whether the conditions hold anew, so that their times of transition are written too
      */
-    static ObjectNode heartbeat(NodeProfile profile, boolean turned, Instant now) {
+    static ObjectNode heartbeat(NodeProfile profile, String name, List<String> hostAddresses, boolean turned,
+            Instant now) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode status = patch.putObject("status");
         conditions(status, turned, now);
-        kubelet(profile, status.putArray("addresses"), status);
+        ArrayNode addresses = status.putArray("addresses");
+        if (hostAddresses.stream().anyMatch(address -> address.contains(":"))) {
+            // Addresses are merged by type, which fails for two of one type. Kubelets replace the list too.
+            addresses.addObject().put("$patch", "replace");
+            machine(addresses, name, hostAddresses);
+        }
+        kubelet(profile, addresses, status);
         return patch;
     }
 

@@ -1,5 +1,9 @@
 package io.myriad.hollow.core;
 
+import java.util.List;
+
+import io.myriad.api.value.Cidr;
+
 /**
  * What all simulated nodes have in common.
  *
@@ -14,10 +18,11 @@ package io.myriad.hollow.core;
  * @param tainted whether only pods that tolerate simulated nodes are scheduled there
  * @param kubeletHost where the API server finds the kubelets' API, which all nodes share; empty for nowhere
  * @param kubeletPort its port
+ * @param clusterRanges from which new nodes take the ranges of their pods, one for each IP family; or none
  */
 public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, int pods, int leaseDurationSeconds,
         long statusIntervalMillis, long podStartMillis, long podStopMillis, boolean tainted,
-        String kubeletHost, int kubeletPort) {
+        String kubeletHost, int kubeletPort, List<Cidr> clusterRanges) {
     /** The Kubernetes version that the nodes claim. */
     static final String KUBELET_VERSION = "v1.37.2";
 
@@ -34,8 +39,13 @@ public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, in
         }
     }
 
-    /** How many nodes there can be when each takes so many pods: each pod has an address of its own. */
-    public static int nodesMax(int pods) {
-        return Addresses.nodesMax(pods);
+    /** How many nodes there can be: each pod has an address of its own. */
+    public int nodesMax() {
+        return Addresses.nodesMax(clusterRanges, pods);
+    }
+
+    /** The ranges with which a node registers. */
+    List<Cidr> podRanges(int index) {
+        return Addresses.podRanges(clusterRanges, index, pods);
     }
 }

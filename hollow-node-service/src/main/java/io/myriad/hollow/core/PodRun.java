@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param phase of the pod
  * @param failure why the pod has failed as a whole, if it has
  * @param signalExitCode the exit code of containers that the kubelet has stopped or killed; 0 if it has not
- * @param address the pod's, empty while it has no sandbox
+ * @param addresses the pod's, none while it has no sandbox
  * @param accepted when the kubelet took the pod
  * @param resizeProblem why the pod cannot have the resources it wants, or empty
  */
 record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int signalExitCode,
-        String hostAddress, String address,
-        Instant accepted, String resizeProblem, Containers containers) {
+        List<String> hostAddresses, List<String> addresses, Instant accepted, String resizeProblem,
+        Containers containers) {
     /**
      * The pod's containers.
      *

@@ -29,11 +29,9 @@ final class PodStatuses {
     static ObjectNode of(PodView pod, PodRun run) {
         ObjectNode patch = patch(pod);
         ObjectNode status = patch.putObject("status").put("observedGeneration", pod.generation())
-                .put("phase", run.phase()).put("hostIP", run.hostAddress());
-        status.putArray("hostIPs").addObject().put("ip", run.hostAddress());
-        if (!run.address().isEmpty()) {
-            status.put("podIP", run.address()).putArray("podIPs").addObject().put("ip", run.address());
-        }
+                .put("phase", run.phase());
+        addresses(status, "hostIP", run.hostAddresses());
+        addresses(status, "podIP", run.addresses());
         status.put("startTime", Timestamps.format(run.accepted()));
         PodFailure failure = run.failure();
         if (failure != null) {
@@ -90,6 +88,14 @@ final class PodStatuses {
             }
         }
         return patch;
+    }
+
+    /** Sets a field such as {@code podIP} to the first address, and its plural to all. */
+    private static void addresses(ObjectNode status, String field, List<String> addresses) {
+        if (!addresses.isEmpty()) {
+            ArrayNode all = status.put(field, addresses.getFirst()).putArray(field + "s");
+            addresses.forEach(address -> all.addObject().put("ip", address));
+        }
     }
 
     /** The node does not take the pod. */
@@ -154,7 +160,7 @@ final class PodStatuses {
     // ---- conditions
 
     private static void conditions(ArrayNode conditions, PodView pod, PodRun run) {
-        boolean sandbox = !run.address().isEmpty() && !run.hasEnded();
+        boolean sandbox = !run.addresses().isEmpty() && !run.hasEnded();
         condition(conditions, pod, "PodReadyToStartContainers", sandbox, "PodSandboxNotReady",
                 run.hasEnded() ? "pod sandbox is not ready" : "no pod sandbox exists",
                 sandbox ? run.containers().begun() : run.hasEnded() ? run.containers().turned() : run.accepted());

@@ -45,11 +45,7 @@ final class PodWorker {
     private State state = State.NEW;
     private String address = "";
     private Instant accepted = Instant.EPOCH;
-    /** The spec whose resources the containers have: the pod's, unless a resize waits. */
-    private PodSpec allocated;
-    private String resizeProblem = "";
-    /** A resize has waited, and the API may still say so. */
-    private boolean resizeDeferred;
+    private final PodAllocation allocation;
     private @Nullable PodFailure failure;
     /** It has failed by an unexpected error, and nothing is known of its containers. */
     private boolean abandoned;
@@ -67,7 +63,7 @@ final class PodWorker {
     PodWorker(PodView pod, Kubelet kubelet, PodAddresses addresses) {
         this.original = pod;
         this.pod = pod;
-        this.allocated = pod.spec();
+        this.allocation = new PodAllocation(pod.spec());
         this.kubelet = kubelet;
         this.addresses = addresses;
     }
@@ -201,10 +197,10 @@ final class PodWorker {
 
     /** Finds what no event has told: called from time to time, it acts on a difference that it finds twice. */
     void review() {
-        if (settled && resizeProblem.isEmpty()) {
+        if (settled && allocation.problem().isEmpty()) {
             return;
         }
-        if (!resizeProblem.isEmpty() && isRunning()) {
+        if (!allocation.problem().isEmpty() && isRunning()) {
             resize();
         }
         boolean differs = !writes.isPending() && !agrees();
@@ -248,8 +244,13 @@ final class PodWorker {
 
     /** What is known of the pod now. */
     private PodRun now() {
-        return new PodRun(allocated, phase(), failure, signalExitCode, kubelet.hostAddress(),
-                containers.haveSandbox() ? address : "", accepted, resizeProblem, containers.now());
+        return new PodRun(allocation.spec(), phase(), failure, signalExitCode, kubelet.hostAddresses(),
+                containers.haveSandbox() ? allAddresses() : List.of(), accepted, allocation.problem(),
+                containers.now());
+    }
+
+    private List<String> allAddresses() {
+        return pod.spec().hostNetwork() ? kubelet.hostAddresses() : addresses.withOtherFamily(address);
     }
 
     private String phase() {
@@ -286,7 +287,7 @@ final class PodWorker {
             return;
         }
         if (pod.address().isEmpty()) {
-            address = pod.spec().hostNetwork() ? kubelet.hostAddress() : addresses.take();
+            address = pod.spec().hostNetwork() ? kubelet.hostAddresses().getFirst() : addresses.take();
         } else {
             address = pod.address();
             addresses.reserve(address);
@@ -331,7 +332,7 @@ final class PodWorker {
 
     /** What its containers have of the node, while they have not ended. */
     JsonNode requests() {
-        return isUsingNode() ? allocated.resources().path("requests") : MissingNode.getInstance();
+        return isUsingNode() ? allocation.spec().resources().path("requests") : MissingNode.getInstance();
     }
 
     private boolean isUsingNode() { return state != State.NEW && containers.state() != PodContainers.State.ENDED; }
@@ -342,7 +343,7 @@ final class PodWorker {
         PodSpec was = before.spec();
         PodSpec wanted = now.spec();
         if (!was.hasImagesOf(wanted)) {
-            allocated = wanted;
+            allocation.accept(wanted);
             containers.replace();
         } else if (!was.equals(wanted)) {
             planDeadline();
@@ -351,8 +352,8 @@ final class PodWorker {
                 tellProblems();
                 containers.behave();
             }
-            if (was.resources().equals(wanted.resources()) && resizeProblem.isEmpty()) {
-                allocated = wanted;
+            if (was.resources().equals(wanted.resources()) && allocation.problem().isEmpty()) {
+                allocation.accept(wanted);
                 report();
             } else {
                 resize();
@@ -375,7 +376,7 @@ final class PodWorker {
             }
             return;
         }
-        allocated = wanted;
+        allocation.accept(wanted);
         planDeadline();
         if (was.hasImagesOf(wanted) && was.behavior().equals(wanted.behavior())) {
             report();
@@ -384,24 +385,10 @@ final class PodWorker {
         }
     }
 
-    /** Gives the containers the resources that the pod wants now, if the node has them. */
     private void resize() {
-        String problem = kubelet.lacks(this, pod.spec());
-        if (!problem.isEmpty()) {
-            if (!problem.equals(resizeProblem)) {
-                resizeProblem = problem;
-                resizeDeferred = true;
-                kubelet.events.warning(pod, "ResizeDeferred",
-                        "Pod resize Deferred: " + PodStatuses.resources(pod, problem));
-                report();
-            }
-            return;
+        if (allocation.resize(this)) {
+            report();
         }
-        resizeProblem = "";
-        allocated = pod.spec();
-        kubelet.events.normal(pod, "ResizeStarted", "Pod resize started: " + PodStatuses.resources(pod, ""));
-        kubelet.events.normal(pod, "ResizeCompleted", "Pod resize completed: " + PodStatuses.resources(pod, ""));
-        report();
     }
 
     // ---- ending
@@ -485,7 +472,7 @@ final class PodWorker {
             return PodStatuses.abandoned(pod, failure, clock());
         }
         ObjectNode patch = PodStatuses.of(pod, now());
-        if (resizeDeferred && resizeProblem.isEmpty()) {
+        if (allocation.hasCaughtUp()) {
             PodStatuses.resized(patch);
         }
         return patch;

@@ -1,6 +1,7 @@
 package io.myriad.hollow.core;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The nodes of this process by their names, and the addresses of their pods where no kubelet gives them. Thread-safe. */
@@ -19,9 +20,15 @@ public final class SimulatedNetwork {
         return profile.number(node, nodes) >= 0;
     }
 
-    /** The address of a node, or empty for one that is none of this process. */
-    public String ofNode(String node) {
-        return has(node) ? Addresses.ofNode(profile.number(node, nodes)) : "";
+    /** The addresses of a node, the primary one first; none for a node that is not of this process. */
+    public List<String> ofNode(String node) {
+        int number = profile.number(node, nodes);
+        return number < 0 ? List.of() : Addresses.ofNode(number, profile.podRanges(number));
+    }
+
+    /** All addresses of the pod of a node that has this one. */
+    public synchronized List<String> withOtherFamily(String node, String address) {
+        return range(node).withOtherFamily(address);
     }
 
     /** A free address for a pod of a node. */
@@ -41,7 +48,7 @@ public final class SimulatedNetwork {
 
     private PodAddresses range(String node) {
         return ranges.computeIfAbsent(profile.number(node, nodes),
-                number -> new PodAddresses(Addresses.podRange(number, profile.pods())));
+                number -> new PodAddresses(profile.podRanges(number)));
     }
 
     /** Where the kubelets' API is said to be. */

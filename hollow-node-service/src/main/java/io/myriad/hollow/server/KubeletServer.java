@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
@@ -131,8 +133,14 @@ public final class KubeletServer implements AutoCloseable {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setWantClientAuth(wantsCertificates);
         engine.setSSLParameters(parameters);
-        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS),
-                new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX), new RequestHandler(api, threads));
+        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS));
+        serveHttp(channel.pipeline(), api, threads);
+    }
+
+    /** Adds the handlers that come after TLS. */
+    static void serveHttp(ChannelPipeline pipeline, KubeletApi api, Executor threads) {
+        pipeline.addLast(new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX),
+                new RequestHandler(api, threads));
     }
 
     /** The port that is listened on. */

@@ -1,5 +1,7 @@
 package io.myriad.hollow.shell;
 
+import java.util.stream.Collectors;
+
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
@@ -23,6 +25,9 @@ public final class PodFields {
                     .asString("");
         }
         JsonNode value = at(pod, path);
+        if (value.isArray()) { // status.podIPs and status.hostIPs
+            return value.valueStream().map(one -> one.path("ip").asString("")).collect(Collectors.joining(","));
+        }
         if (value.isObject()) {
             StringBuilder lines = new StringBuilder();
             value.forEachEntry((name, one) -> lines.append(name).append("=\"").append(one.asString("")).append("\"\n"));

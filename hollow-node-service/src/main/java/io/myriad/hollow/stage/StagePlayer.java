@@ -208,16 +208,16 @@ public final class StagePlayer implements AutoCloseable {
         List<String> taken = new ArrayList<>(1);
         return new TemplateFunctions(clock, node, new TemplateFunctions.Network() {
             @Override
-            public String ofNode(String name) {
+            public List<String> ofNode(String name) {
                 return network.ofNode(name);
             }
 
             @Override
-            public String ofPod() {
+            public List<String> ofPod() {
                 if (taken.isEmpty()) {
                     taken.add(address(object).isEmpty() ? network.take(node) : address(object));
                 }
-                return taken.getFirst();
+                return network.withOtherFamily(node, taken.getFirst());
             }
 
             @Override

@@ -35,11 +35,11 @@ final class TemplateFunctions implements GoTemplate.Functions {
 
     /** Where an object is in the simulated network. */
     interface Network {
-        /** The address of a node. */
-        String ofNode(String node);
+        /** The addresses of a node, the primary one first. */
+        List<String> ofNode(String node);
 
-        /** The address of the pod that a template is for. */
-        String ofPod();
+        /** The addresses of the pod that a template is for. */
+        List<String> ofPod();
 
         /** Where the kubelets' API is. */
         int kubeletPort();
@@ -48,13 +48,13 @@ final class TemplateFunctions implements GoTemplate.Functions {
     /** For reading templates only. */
     static final TemplateFunctions NAMES = new TemplateFunctions(InstantSource.system(), "", new Network() {
         @Override
-        public String ofNode(String node) {
-            return "";
+        public List<String> ofNode(String node) {
+            return List.of();
         }
 
         @Override
-        public String ofPod() {
-            return "";
+        public List<String> ofPod() {
+            return List.of();
         }
 
         @Override
@@ -73,18 +73,24 @@ final class TemplateFunctions implements GoTemplate.Functions {
         add("NodeConditions", arguments -> CONDITIONS);
         add("NodeName", arguments -> text(node));
         add("NodePort", arguments -> JsonNodeFactory.instance.numberNode(network.kubeletPort()));
-        add("NodeIP", arguments -> text(network.ofNode(node)));
-        add("NodeIPWith", arguments -> text(network.ofNode(argument(arguments, 0).asString(""))));
-        add("NodeIPsWith", arguments -> JsonNodeFactory.instance.arrayNode()
-                .add(network.ofNode(argument(arguments, 0).asString(""))));
-        add("PodIP", arguments -> text(network.ofPod()));
-        add("PodIPWith", arguments -> text(podAddress(arguments, network)));
-        add("PodIPsWith",
-                arguments -> JsonNodeFactory.instance.arrayNode().add(podAddress(arguments, network)));
+        add("NodeIP", arguments -> first(network.ofNode(node)));
+        add("NodeIPWith", arguments -> first(network.ofNode(argument(arguments, 0).asString(""))));
+        add("NodeIPsWith", arguments -> all(network.ofNode(argument(arguments, 0).asString(""))));
+        add("PodIP", arguments -> first(network.ofPod()));
+        add("PodIPWith", arguments -> first(podAddresses(arguments, network)));
+        add("PodIPsWith", arguments -> all(podAddresses(arguments, network)));
+    }
+
+    private static JsonNode first(List<String> addresses) {
+        return text(addresses.isEmpty() ? "" : addresses.getFirst());
+    }
+
+    private static JsonNode all(List<String> addresses) {
+        return JsonNodeFactory.instance.arrayNode().addAll(addresses.stream().map(TemplateFunctions::text).toList());
     }
 
     /** Arguments are the node, and whether the pod is on its network. */
-    private static String podAddress(List<JsonNode> arguments, Network network) {
+    private static List<String> podAddresses(List<JsonNode> arguments, Network network) {
         return GoTemplate.isTrue(argument(arguments, 1))
                 ? network.ofNode(argument(arguments, 0).asString(""))
                 : network.ofPod();

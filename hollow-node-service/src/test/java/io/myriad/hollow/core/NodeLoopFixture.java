@@ -1,6 +1,7 @@
 package io.myriad.hollow.core;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 
 import tools.jackson.databind.JsonNode;
@@ -20,7 +21,7 @@ abstract class NodeLoopFixture {
 
     static NodeProfile profile(long podStartMillis, boolean tainted) {
         return new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, podStartMillis, 200, tainted, "127.0.0.1",
-                10250);
+                10250, List.of());
     }
 
     void pass(long millis) {

@@ -3,6 +3,8 @@ package io.myriad.hollow.core;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -114,6 +116,24 @@ class NodeLoopPodsTest extends NodeLoopFixture {
         api.events.clear();
         return web("", "'phase':'Running','podIP':'10.128.0.2','containerStatuses':[{'name':'c',"
                 + "'state':{'running':{'startedAt':'2026-01-01T00:00:00Z'}}}]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'10.1.0.0/24,fd00:1::/64', '10.1.0.2,fd00:1::2', '10.64.0.1,fd00:10:64::1'",
+            "'fd00:1::/64,10.1.0.0/24', 'fd00:1::2,10.1.0.2', 'fd00:10:64::1,10.64.0.1'",
+            "fd00:1::/64, fd00:1::2, fd00:10:64::1"})
+    void podsAndNodesHaveAnAddressOfEachFamily(String ranges, String ofPod, String ofNode) {
+        pass(10);
+        tell(new NodeInput.Registered(0, 200, false, true, "node-uid", ranges, new byte[0]));
+        assertThat(api.bodies.getLast().path("status").path("addresses").valueStream()
+                .filter(address -> address.path("type").asString("").equals("InternalIP"))
+                .map(address -> address.path("address").asString())).containsExactly(ofNode.split(","));
+        tell(new NodeInput.PodSeen(0, null, web("", "'phase':'Pending'")));
+        answerPod(200);
+        pass(130);
+        assertThat(lastStatus().path("podIPs").findValuesAsString("ip")).containsExactly(ofPod.split(","));
+        assertThat(lastStatus().path("hostIPs").findValuesAsString("ip")).containsExactly(ofNode.split(","));
+        assertThat(ofPod).startsWith(lastStatus().path("podIP").asString());
     }
 
     @Test

@@ -87,7 +87,8 @@ class StagePlayerTest {
                         + spec + "}}").getBytes(StandardCharsets.UTF_8))))
                 .toList();
         return new StagePlayer("Pod", stages, client, events,
-                new SimulatedNetwork(new NodeProfile("node-", 1, 1, 110, 40, 1, 1, 1, false, "127.0.0.1", 10250), 3),
+                new SimulatedNetwork(
+                        new NodeProfile("node-", 1, 1, 110, 40, 1, 1, 1, false, "127.0.0.1", 10250, List.of()), 3),
                 () -> {
                     if (clockFails.getAndSet(false)) {
                         throw new StackOverflowError("on purpose");
