@@ -16,6 +16,7 @@ import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.SecretFiles;
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.settings.Setting;
 
 /**
@@ -50,7 +51,8 @@ final class CertificatesCommand implements Action {
         Pki pki = new Pki(directory);
         pki.ensure(request, session.clock());
         BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
-                endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, !endpoint.isEmpty());
+                endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, ServiceRange.DEFAULT,
+                !endpoint.isEmpty());
         if (secret.isPresent()) {
             secret.get().upload(directory);
         }

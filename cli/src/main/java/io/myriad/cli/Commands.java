@@ -50,6 +50,7 @@ final class Commands {
             Map.entry("create cluster", List.of("myriad create cluster --nodes 100",
                     "myriad create cluster --name ha --stores 3 --apiservers 2 --controllers 2 --schedulers 2",
                     "myriad create cluster --listen 192.0.2.10 --nodes 1000 --taint",
+                    "myriad create cluster --apiserver-flag audit-policy-file=policy.yaml --apiserver-flag audit-log-path=audit.log",
                     "myriad create cluster --config cluster.yaml")),
             Map.entry("get kubeconfig", List.of("myriad get kubeconfig > myriad.kubeconfig")),
             Map.entry("delete cluster", List.of("myriad delete cluster --name ha")),
@@ -154,9 +155,10 @@ final class Commands {
                     ? option.arity("0..1").fallbackValue("true").build()
                     : option.build());
         }
+        ServiceFlagOptions.addTo(spec);
         spec.addOption(OptionSpec.builder(CONFIG).type(Path.class).paramLabel("FILE")
                 .description(
-                        "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', and the names above as keys. Flags override variables, and variables override the file")
+                        "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names above as keys, and 'extraFlags' by service. Flags override variables, and variables override the file")
                 .build());
         return spec.addOption(kubeconfig());
     }

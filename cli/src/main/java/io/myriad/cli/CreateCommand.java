@@ -2,6 +2,7 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import io.myriad.cli.cluster.LocalAddress;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.ClusterSettings;
+import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.settings.Setting;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
@@ -24,7 +26,7 @@ final class CreateCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         ClusterSettings settings = ClusterSettings.resolve(Commands.settings(arguments), session.environment(),
-                Commands.file(arguments, Commands.CONFIG));
+                Commands.file(arguments, Commands.CONFIG)).with(ServiceFlagOptions.read(arguments));
         Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(settings.name())) {
@@ -82,7 +84,17 @@ final class CreateCommand implements Action {
         try {
             ServiceCheck.run(session, cluster, Stream.of(ServiceKind.values()));
         } catch (UserError e) {
-            throw new UserError(String.valueOf(e.getMessage())
+            String message = String.valueOf(e.getMessage());
+            for (String service : ExtraFlags.SERVICES) {
+                List<ExtraFlags.Flag> copied = cluster.extraFlags().of(service);
+                for (int i = 0; i < copied.size(); i++) {
+                    if (copied.get(i).namesInput()) {
+                        message = message.replace(cluster.directory().root().resolve(copied.get(i).value()).toString(),
+                                settings.extraFlags().of(service).get(i).value());
+                    }
+                }
+            }
+            throw new UserError(message
                     .replace(cluster.directory().behavior().toString(), settings.behavior())
                     .replace("--config: " + cluster.directory().scheduling(),
                             Setting.SCHEDULING.flag() + ": " + settings.scheduling()),

@@ -129,7 +129,7 @@ final class Lifecycle {
         cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
         issueUser();
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
-                cluster.apiServerUrls().getFirst(), moved);
+                cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved);
         AllInOneArguments.write(state);
         if (!cluster.size().inOneProcess()) {
             supervisor.start();
@@ -346,7 +346,8 @@ final class Lifecycle {
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
         progress.step(title, step -> {
-            if (newBuild) {
+            // The user may have edited the flags in the state. Otherwise edits of the command stay, such as a debugger's.
+            if (newBuild || whole && supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
                 AllInOneArguments.write(state);
                 supervisor.define(process.name(), java.of(process, cluster.size()));
             }
@@ -392,7 +393,9 @@ final class Lifecycle {
         Cluster resized = session.clusters().resized(cluster, cluster.size().withNodes(nodes), session.random());
         ServiceCheck.run(session, resized, resized.components().map(Component::kind)
                 .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
-        ClusterState changed = state.with(resized);
+        // Also with the same number, the restart registers nodes again that were deleted.
+        ClusterState changed = resized.components(ServiceKind.HOLLOW_NODES).findFirst().map(state::withRestart)
+                .orElse(state).with(resized);
         changed.write();
         Lifecycle next = new Lifecycle(session, changed);
         next.runNodes(cluster.size());

@@ -204,7 +204,44 @@ final class MyriadTest {
     }
 
     @Test
+    void passesFlagsToServicesWithCopiesOfTheirFiles() throws Exception {
+        Path admission = Files.writeString(directory.resolve("admission.yaml"),
+                "plugins: [{path: plugins/quota.yaml}]\n");
+        Files.writeString(Files.createDirectory(directory.resolve("plugins")).resolve("quota.yaml"),
+                "kind: Configuration\n");
+
+        assertThat(myriad("create", "cluster", "--separate", "--nodes", "0", "--schedulers", "0",
+                "--apiserver-flag", "admission-control-config-file=" + admission,
+                "--apiserver-flag=--service-cluster-ip-range=10.1.2.3/16,fd00::/108",
+                "--controller-flag", "--controllers=namespace")).as(err()).isZero();
+
+        Path copy = cluster().directory().root()
+                .resolve("files/apiserver/admission-control-config-file/admission.yaml");
+        assertThat(Files.getPosixFilePermissions(copy)).hasSize(2);
+        assertThat(copy.resolveSibling("plugins/quota.yaml")).hasContent("kind: Configuration\n");
+        Path run = cluster().directory().run();
+        assertThat(run.resolve("apiserver.command")).content()
+                .contains("'--admission-control-config-file=" + copy + "'").doesNotContain("10.96.");
+        assertThat(run.resolve("controller.command")).content().contains("'--controllers=namespace'")
+                .doesNotContain("bootstrapsigner");
+        assertThat(CertificateAuthority.names(
+                Pem.readCertificate(cluster().directory().root().resolve("pki/apiserver.crt")), List.of("10.1.0.1")))
+                .isTrue();
+        assertThat(cluster().directory().bootstrapObjects()).content().contains("10.1.0.10");
+
+        Path state = cluster().directory().state();
+        Files.writeString(state, Files.readString(state).replace("=namespace", "=job"));
+        assertThat(myriad("restart", "controller")).as(err()).isZero();
+        assertThat(run.resolve("controller.command")).content().contains("'--controllers=job'");
+    }
+
+    @Test
     void aWrongConfigurationFileLeavesNothingBehind() throws Exception {
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), "wrong");
+        assertThat(complaint("create", "cluster", "--apiserver-flag", "audit-policy-file=" + policy))
+                .isEqualTo("myriad: " + policy + ": is wrong\n");
+        assertThat(complaint("create", "cluster", "--apiserver-flag", "audit-policy-file=" + policy + ".old"))
+                .isEqualTo("myriad: apiserver: --audit-policy-file: " + policy + ".old: no such file or directory\n");
         Path rules = Files.writeString(directory.resolve("rules.yaml"), "wrong");
 
         assertThat(complaint("create", "cluster", "--behavior", rules.toString()))
@@ -250,6 +287,8 @@ final class MyriadTest {
 
         assertThat(myriad("scale", "nodes", "5")).as(err()).isZero();
         assertThat(Files.readAllLines(cluster().directory().root().resolve("fake-nodes"))).hasSize(5);
+        Files.write(cluster().directory().root().resolve("fake-nodes"), List.of("node-0"));
+        assertThat(myriad("scale", "nodes", "5")).as("deleted nodes come back: " + err()).isZero();
         assertThat(myriad("scale", "nodes", "1")).as(err()).isZero();
         assertThat(Files.readAllLines(cluster().directory().root().resolve("fake-nodes"))).containsExactly("node-0");
         assertThat(myriad("restart", "apiserver", "--wait", "5m")).as(err()).isZero();

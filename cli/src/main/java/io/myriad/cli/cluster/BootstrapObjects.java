@@ -28,10 +28,13 @@ public final class BootstrapObjects {
      *            the cluster's certificates
      * @param serverUrl
      *            URL at which nodes reach the API server
+     * @param services
+     *            the addresses of Services
      * @param update
      *            whether a cluster that exists and tells nodes another URL is to tell this one
      */
-    public static void write(Path file, Pki pki, String serverUrl, boolean update) throws IOException {
+    public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update)
+            throws IOException {
         try (InputStream resource = BootstrapObjects.class.getResourceAsStream(FILE)) {
             if (resource == null) {
                 throw new IllegalStateException(FILE + " is not on the class path");
@@ -39,6 +42,8 @@ public final class BootstrapObjects {
             byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
             TextFile.replace(file, new String(resource.readAllBytes(), UTF_8)
                     .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
+                    .replace("$SERVICE_RANGE", services.text())
+                    .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
                     .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update)));
         }
     }

@@ -2,6 +2,7 @@ package io.myriad.cli.cluster;
 
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.myriad.cli.settings.ClusterSize;
+import io.myriad.cli.settings.ExtraFlags;
 
 /**
  * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} stores it.
@@ -24,12 +26,14 @@ import io.myriad.cli.settings.ClusterSize;
  *            the address of the API servers
  * @param taint
  *            whether simulated nodes take only pods that tolerate them
+ * @param extraFlags
+ *            the user's flags for the services; relative paths in them begin at the directory
  * @param ports
  *            what its services listen on
  * @param directory
  *            where it lives
  */
-public record Cluster(String name, ClusterSize size, String listen, boolean taint, Ports ports,
+public record Cluster(String name, ClusterSize size, String listen, boolean taint, ExtraFlags extraFlags, Ports ports,
         ClusterDirectory directory) {
     /** Everything but the API servers listens on the loopback interface only. */
     public static final String ADDRESS = "127.0.0.1";
@@ -51,7 +55,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** The same cluster with another size and other ports. */
     Cluster with(ClusterSize newSize, Ports newPorts) {
-        return new Cluster(name, newSize, listen, taint, newPorts, directory);
+        return new Cluster(name, newSize, listen, taint, extraFlags, newPorts, directory);
     }
 
     /** The same cluster with at least one instance of every service. */
@@ -63,13 +67,23 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** Whether a service has files or flags of the user's. */
     public boolean isConfigured(ServiceKind kind) {
-        return kind == ServiceKind.HOLLOW_NODES && Files.exists(directory.behavior())
+        return !extraFlags.of(kind.key()).isEmpty()
+                || kind == ServiceKind.HOLLOW_NODES && Files.exists(directory.behavior())
                 || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
     }
 
     /** What the cluster's certificates are for. */
     public Pki.Request certificates() {
-        return new Pki.Request(List.of(), List.of(listen), apiServerUrls().getFirst(), contextName());
+        return new Pki.Request(List.of(),
+                Stream.concat(Stream.of(listen), serviceRange().apiServerAddress().stream()).toList(),
+                apiServerUrls().getFirst(), contextName());
+    }
+
+    /** The addresses of Services. */
+    public ServiceRange serviceRange() {
+        return extraFlags.of(ServiceKind.APISERVER.key()).stream()
+                .filter(flag -> flag.name().equals("service-cluster-ip-range"))
+                .map(flag -> new ServiceRange(flag.value())).reduce(ServiceRange.DEFAULT, (earlier, later) -> later);
     }
 
     /** All instances of all services, those that others depend on first. */
@@ -97,9 +111,24 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         return components().filter(component -> component.name().equals(componentName)).findFirst();
     }
 
-    /** The flags of an instance. */
+    /** The flags of an instance. The user's replace the command's of the same names. */
     public List<String> flags(Component component) {
-        return component.kind().flags(this, component);
+        String service = component.kind().key();
+        return Stream.concat(
+                component.kind().flags(this, component).stream()
+                        .filter(flag -> !extraFlags.has(service, flag.substring("--".length(), flag.indexOf('=')))),
+                extraFlags.of(service).stream().map(flag -> located(flag, component).toString())).toList();
+    }
+
+    /** Replicas cannot share a log: each would rotate it. */
+    private ExtraFlags.Flag located(ExtraFlags.Flag flag, Component component) {
+        if (!flag.namesInput() && !flag.namesOutput()) {
+            return flag;
+        }
+        Path file = directory.root().resolve(flag.value());
+        return flag.with(flag.namesOutput() && component.count() > 1
+                ? file.resolveSibling(component.name() + "-" + file.getFileName())
+                : file);
     }
 
     /** A port. */

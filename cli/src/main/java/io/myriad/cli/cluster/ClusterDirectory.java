@@ -45,6 +45,11 @@ public record ClusterDirectory(Path root) {
         return root.resolve("scheduling.yaml");
     }
 
+    /** Copies of the files that the user's flags name. */
+    Path files() {
+        return root.resolve("files");
+    }
+
     /** Certificates and the kubeconfig files made from them. */
     public Pki pki() {
         return new Pki(root.resolve("pki"));

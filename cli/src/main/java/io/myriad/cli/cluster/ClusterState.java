@@ -1,17 +1,13 @@
 package io.myriad.cli.cluster;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -19,7 +15,10 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 
 import io.myriad.cli.UserError;
 import io.myriad.cli.settings.ClusterSize;
+import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.ExtraFlagsYaml;
 import io.myriad.cli.settings.Setting;
+import io.myriad.cli.settings.YamlNodes;
 import io.myriad.files.TextFile;
 
 /**
@@ -70,11 +69,13 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
     /** Writes it, all at once. */
     public void write() throws IOException {
         StringBuilder text = new StringBuilder(
-                "# Kept by the myriad command.\nformat: " + FORMAT + "\nname: " + cluster.name() + "\n");
+                "# Kept by the myriad command. Only extraFlags may be edited.\nformat: " + FORMAT + "\nname: "
+                        + cluster.name() + "\n");
         cluster.size().values()
                 .forEach((setting, value) -> text.append(setting.key()).append(": ").append(value).append('\n'));
         text.append(Setting.LISTEN.key()).append(": ").append(cluster.listen()).append('\n');
         text.append(Setting.TAINT.key()).append(": ").append(cluster.taint()).append('\n');
+        text.append(ExtraFlagsYaml.write(cluster.extraFlags()));
         text.append("kubeconfig: '").append(kubeconfig.toString().replace("'", "''")).append("'\n");
         text.append("generation: ").append(generation).append('\n');
         append(text, "restarts", restarts);
@@ -97,18 +98,21 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
      * @throws UserError
      *             if it was written by a newer version or is damaged
      */
-    static ClusterState read(ClusterDirectory directory) throws IOException {
+    static ClusterState read(ClusterDirectory directory) {
         Path file = directory.state();
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, Integer> restarts = new TreeMap<>();
         Map<String, Integer> ports = new TreeMap<>();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            if (!(new Yaml(new LoaderOptions()).compose(reader) instanceof MappingNode root)) {
+        ExtraFlags extraFlags = ExtraFlags.NONE;
+        try {
+            List<Node> documents = YamlNodes.documents(file, TextFile.read(file));
+            if (documents.size() != 1 || !(documents.getFirst() instanceof MappingNode root)) {
                 throw new UserError(file + " is damaged: not a mapping");
             }
             for (NodeTuple entry : root.getValue()) {
                 switch (text(entry.getKeyNode())) {
                     case "restarts" -> readNumbers(entry.getValueNode(), restarts);
+                    case ExtraFlags.KEY -> extraFlags = ExtraFlagsYaml.read(entry.getValueNode(), file);
                     case "ports" -> readNumbers(entry.getValueNode(), ports);
                     default -> values.put(text(entry.getKeyNode()), text(entry.getValueNode()));
                 }
@@ -126,10 +130,11 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
             }
             Cluster cluster = new Cluster(directory.name(), ClusterSize.of(settings),
                     settings.getOrDefault(Setting.LISTEN, Setting.LISTEN.defaultValue()),
-                    Boolean.parseBoolean(settings.getOrDefault(Setting.TAINT, "")), new Ports(ports), directory);
+                    Boolean.parseBoolean(settings.getOrDefault(Setting.TAINT, "")), extraFlags, new Ports(ports),
+                    directory);
             return new ClusterState(cluster, Path.of(required(values, "kubeconfig", file)),
                     Integer.parseInt(required(values, "generation", file)), restarts, required(values, "name", file));
-        } catch (YAMLException | NumberFormatException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new UserError(file + " is damaged: " + e.getMessage(), e);
         }
     }

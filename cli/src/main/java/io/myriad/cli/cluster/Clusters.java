@@ -191,7 +191,8 @@ public final class Clusters {
         Ports ports = Ports.none().withPortsFor(Cluster.components(settings.size()), settings.listen(),
                 takenPorts(), random);
         ClusterState state = new ClusterState(
-                new Cluster(settings.name(), settings.size(), settings.listen(), settings.taint(), ports, cluster),
+                new Cluster(settings.name(), settings.size(), settings.listen(), settings.taint(),
+                        FlagFiles.copy(settings.extraFlags(), cluster), ports, cluster),
                 kubeconfig, 1, Map.of());
         if (!settings.behavior().isEmpty()) {
             TextFile.replace(cluster.behavior(), behavior);

@@ -35,9 +35,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  *            where the files are
  */
 public record Pki(Path directory) {
-    /** Addresses of services; the first one is the API server's own. */
-    static final String SERVICE_RANGE = "10.96.0.0/16";
-    private static final String API_SERVICE_ADDRESS = "10.96.0.1";
+    private static final String API_SERVICE_ADDRESS = ServiceRange.DEFAULT.apiServerAddress().orElseThrow();
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
     private static final List<String> API_SERVICE_NAMES = List.of("kubernetes", "kubernetes.default",
             "kubernetes.default.svc",

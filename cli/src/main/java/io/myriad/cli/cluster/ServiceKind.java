@@ -82,7 +82,7 @@ public enum ServiceKind {
                     "--kubelet-client-key=" + pki.key(Pki.Identity.KUBELET_CLIENT),
                     // Few machines can look up the names of nodes.
                     "--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname",
-                    "--service-cluster-ip-range=" + Pki.SERVICE_RANGE, "--authorization-mode=Node,RBAC",
+                    "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text(), "--authorization-mode=Node,RBAC",
                     "--allow-privileged=true", "--enable-bootstrap-token-auth=true",
                     "--simulated-metrics=true",
                     "--bootstrap-objects=" + cluster.directory().bootstrapObjects(),

@@ -72,7 +72,7 @@ public final class UpstreamServer implements AutoCloseable {
                 "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
                 "--service-account-key-file=" + pki.serviceAccountPublicKey(),
                 "--service-account-signing-key-file=" + pki.serviceAccountKey(),
-                "--service-cluster-ip-range=" + Pki.SERVICE_RANGE));
+                "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text()));
         Thread.ofPlatform().daemon().name("memory").start(this::limitMemory);
         awaitReady(ApiClient.of(pki, List.of(url)));
     }

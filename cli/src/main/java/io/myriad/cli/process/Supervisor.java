@@ -66,6 +66,12 @@ public final class Supervisor {
         return Files.exists(file) && Files.readString(file).contains(shellWord(word));
     }
 
+    /** Whether a file was changed after a process was defined. */
+    public boolean isDefinedBefore(String name, Path file) throws IOException {
+        return Files.getLastModifiedTime(runDirectory.resolve(name + COMMAND))
+                .compareTo(Files.getLastModifiedTime(file)) < 0;
+    }
+
     private static String commandLine(List<String> command) {
         return command.stream().map(Supervisor::shellWord).collect(Collectors.joining(" ", "exec ", "\n"));
     }

@@ -21,11 +21,13 @@ import java.util.Optional;
  *            the file with rules for what simulated pods do, or empty
  * @param scheduling
  *            the file with a KubeSchedulerConfiguration, or empty
+ * @param extraFlags
+ *            the user's flags for the services, with absolute paths
  * @param waitLimit
  *            how long to wait for the nodes to be ready; zero: not at all
  */
 public record ClusterSettings(String name, ClusterSize size, String listen, boolean taint, String behavior,
-        String scheduling, Duration waitLimit) {
+        String scheduling, ExtraFlags extraFlags, Duration waitLimit) {
 
     /** The variable that names a file when the flag {@code --config} does not. */
     public static final String CONFIG_VARIABLE = "MYRIAD_CONFIG";
@@ -48,10 +50,11 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
         for (Setting setting : Setting.values()) {
             values.put(setting, setting.defaultValue());
         }
-        configFile
+        ConfigFile config = configFile
                 .or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE)).filter(file -> !file.isEmpty())
                         .map(Path::of))
-                .ifPresent(file -> values.putAll(ConfigFile.read(file)));
+                .map(ConfigFile::read).orElse(ConfigFile.NONE);
+        values.putAll(config.settings());
         for (Setting setting : Setting.values()) {
             String value = environment.get(setting.variable());
             if (value != null && !value.isEmpty()) {
@@ -59,14 +62,20 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
             }
         }
         flags.forEach((setting, value) -> values.put(setting, setting.check(value, setting.flag())));
-        return of(values);
+        return of(values, config.extraFlags());
     }
 
-    private static ClusterSettings of(Map<Setting, String> values) {
+    /** The same with flags for the services from the command line, which replace the file's of the same names. */
+    public ClusterSettings with(ExtraFlags given) {
+        return new ClusterSettings(name, size, listen, taint, behavior, scheduling,
+                extraFlags.overriddenBy(UserPaths.resolve(Path.of("").toAbsolutePath(), given)), waitLimit);
+    }
+
+    private static ClusterSettings of(Map<Setting, String> values, ExtraFlags extraFlags) {
         return new ClusterSettings(text(values, Setting.NAME), ClusterSize.of(values), text(values, Setting.LISTEN),
                 Boolean.parseBoolean(text(values, Setting.TAINT)),
-                text(values, Setting.BEHAVIOR),
-                text(values, Setting.SCHEDULING),
+                UserPaths.resolve(Path.of(""), text(values, Setting.BEHAVIOR)),
+                UserPaths.resolve(Path.of(""), text(values, Setting.SCHEDULING)), extraFlags,
                 Setting.duration(text(values, Setting.WAIT)));
     }
 

@@ -1,18 +1,16 @@
 package io.myriad.cli.settings;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -33,92 +31,94 @@ import io.myriad.files.TextFile;
  *
  * <p>
  * Strict: an unknown key, a key given twice or a value that is not valid is an error with file and line. A half-understood file would create another cluster than the
- * one its author meant.
+ * one its author meant. Relative paths begin at the file's directory.
+ *
+ * @param settings the values that it gives
+ * @param extraFlags the services' flags that it gives
  */
-public final class ConfigFile {
+record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
+    /** No file. */
+    static final ConfigFile NONE = new ConfigFile(Map.of(), ExtraFlags.NONE);
     /** The version of this format. */
     static final String API_VERSION = "config.myriad.io/v1alpha1";
     /** The kind of object in it. */
     static final String KIND = "Cluster";
-
-    private ConfigFile() {}
+    /** The booleans of YAML 1.1, which Kubernetes' tools read. */
+    private static final Map<String, String> BOOLEANS = Map.of("true", "true", "yes", "true", "y", "true", "on", "true",
+            "false", "false", "no", "false", "n", "false", "off", "false");
 
     /**
-     * The settings that the file gives.
+     * Reads a file.
      *
      * @throws UserError
      *             naming file, line and key if the file cannot be read, is not YAML or is not such a file
      */
-    public static Map<Setting, String> read(Path file) {
+    static ConfigFile read(Path file) {
         try {
-            return settings(file, new Yaml(new LoaderOptions()).compose(new StringReader(TextFile.read(file))));
+            return parse(file, TextFile.read(file));
         } catch (IOException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
-        } catch (MarkedYAMLException e) {
-            int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
-            throw new UserError(file + ":" + line + ": invalid YAML: " + e.getProblem(), e);
-        } catch (YAMLException e) {
-            throw new UserError(
-                    file + ": invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
-                    e);
         }
     }
 
-    private static Map<Setting, String> settings(Path file, Node root) {
-        if (!(root instanceof MappingNode mapping)) {
+    /** The same for the text of the file. */
+    static ConfigFile parse(Path file, String text) {
+        List<Node> documents = YamlNodes.documents(file, text);
+        if (documents.size() > 1) {
+            throw new UserError(
+                    YamlNodes.place(file, documents.get(1)) + ": a second document; the file describes one cluster");
+        }
+        if (documents.isEmpty() || !(documents.getFirst() instanceof MappingNode root)) {
             throw new UserError(file + ": must be a mapping that begins with 'apiVersion: " + API_VERSION
                     + "' and 'kind: " + KIND + "'");
         }
+        // First, since the keys of another program's file, such as kind's, mean something else.
+        require(file, root, "apiVersion", API_VERSION);
+        require(file, root, "kind", KIND);
+        Path directory = file.toAbsolutePath().resolveSibling("");
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
-        Map<String, String> header = new HashMap<>();
-        for (NodeTuple entry : mapping.getValue()) {
-            String place = file + ":" + (entry.getKeyNode().getStartMark().getLine() + 1);
-            String key = scalar(entry.getKeyNode(), place);
-            String value = scalar(entry.getValueNode(), place + ": " + key);
-            boolean again;
-            if (key.equals("apiVersion") || key.equals("kind")) {
-                again = header.put(key, value) != null;
-            } else {
-                Setting setting = Setting.of(key).orElseThrow(() -> new UserError(
-                        place + ": unknown key '" + key + "'; known keys: apiVersion, kind, " + knownKeys()));
-                String valid = setting.check(value, place + ": " + key);
-                again = settings.put(setting, setting == Setting.BEHAVIOR || setting == Setting.SCHEDULING
-                        ? beside(file, valid)
-                        : valid) != null;
-            }
-            if (again) {
+        ExtraFlags extraFlags = ExtraFlags.NONE;
+        Set<String> seen = new HashSet<>();
+        for (NodeTuple entry : root.getValue()) {
+            String place = YamlNodes.place(file, entry.getKeyNode());
+            String key = YamlNodes.scalar(entry.getKeyNode(), place);
+            if (!seen.add(key)) {
                 throw new UserError(place + ": key '" + key + "' is given twice");
             }
+            if (key.equals(ExtraFlags.KEY)) {
+                extraFlags = UserPaths.resolve(directory, ExtraFlagsYaml.read(entry.getValueNode(), file));
+            } else if (!key.equals("apiVersion") && !key.equals("kind")) {
+                Setting setting = Setting.of(key).orElseThrow(() -> new UserError(
+                        place + ": unknown key '" + key + "'; known keys: apiVersion, kind, " + knownKeys()));
+                if (!YamlNodes.isNull(entry.getValueNode())) {
+                    settings.put(setting, value(setting, entry.getValueNode(), directory, place + ": " + key));
+                }
+            }
         }
-        require(file, header, "apiVersion", API_VERSION);
-        require(file, header, "kind", KIND);
-        return settings;
+        return new ConfigFile(settings, extraFlags);
     }
 
-    /** Paths in the file begin at its directory. */
-    private static String beside(Path file, String path) {
-        return path.isEmpty() ? "" : file.toAbsolutePath().resolveSibling(path).toString();
+    private static String value(Setting setting, Node node, Path directory, String place) {
+        String text = YamlNodes.scalar(node, place);
+        String value = setting
+                .check(setting.isSwitch() ? BOOLEANS.getOrDefault(text.toLowerCase(Locale.ROOT), text) : text, place);
+        return setting.isFile() ? UserPaths.resolve(directory, value) : value;
     }
 
-    private static void require(Path file, Map<String, String> header, String key, String expected) {
-        String value = header.get(key);
-        if (value == null) {
-            throw new UserError(file + ": key '" + key + "' is missing: '" + key + ": " + expected + "'");
-        }
+    private static void require(Path file, MappingNode root, String key, String expected) {
+        String value = root.getValue().stream()
+                .filter(entry -> entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
+                .map(entry -> YamlNodes.scalar(entry.getValueNode(), file + ": " + key)).findFirst()
+                .orElseThrow(
+                        () -> new UserError(file + ": key '" + key + "' is missing: '" + key + ": " + expected + "'"));
         if (!value.equals(expected)) {
-            throw new UserError(file + ": " + key + " '" + value + "' is not known: this version reads '" + key + ": "
-                    + expected + "'");
+            throw new UserError(file + ": wrong " + key + ": '" + value + "' is not known; this version reads '" + key
+                    + ": " + expected + "'");
         }
-    }
-
-    private static String scalar(Node node, String place) {
-        if (node instanceof ScalarNode scalar) {
-            return scalar.getValue();
-        }
-        throw new UserError(place + ": must be a single value");
     }
 
     private static String knownKeys() {
-        return Arrays.stream(Setting.values()).map(Setting::key).collect(Collectors.joining(", "));
+        return Arrays.stream(Setting.values()).map(Setting::key).collect(Collectors.joining(", ")) + ", "
+                + ExtraFlags.KEY;
     }
 }

@@ -143,6 +143,9 @@ public enum Setting {
         return placeholder.equals("true|false");
     }
 
+    /** Whether its value is the path of a file. */
+    boolean isFile() { return placeholder.equals("FILE"); }
+
     /** The flag, with its dashes. */
     public String flag() {
         return "--" + key;

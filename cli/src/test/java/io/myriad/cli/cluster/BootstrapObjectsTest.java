@@ -24,7 +24,7 @@ final class BootstrapObjectsTest {
                 InstantSource.system());
         Path file = directory.resolve(BootstrapObjects.FILE);
 
-        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", true);
+        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, true);
 
         String info = Files.readAllLines(file).stream().filter(line -> line.contains("\"name\":\"cluster-info\""))
                 .findFirst().orElseThrow();

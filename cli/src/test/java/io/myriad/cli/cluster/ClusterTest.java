@@ -15,6 +15,7 @@ import io.myriad.cli.UserError;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ClusterSize;
+import io.myriad.cli.settings.ExtraFlags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -124,7 +125,8 @@ final class ClusterTest {
     @Test
     void realNodesGetAddressesForTheirPods() throws Exception {
         Cluster local = create("local", new ClusterSize(0, 1, 1, 1, 0, false)).cluster();
-        Cluster joinable = new Cluster("real", local.size(), "192.0.2.7", false, local.ports(), local.directory());
+        Cluster joinable = new Cluster("real", local.size(), "192.0.2.7", false, ExtraFlags.NONE, local.ports(),
+                local.directory());
 
         assertThat(local.flags(local.component("controller").orElseThrow()))
                 .noneMatch(flag -> flag.startsWith("--cluster-cidr"));
@@ -136,6 +138,7 @@ final class ClusterTest {
     void apiServersListenWhereNodesReachThem() throws Exception {
         Cluster cluster = clusters().create(
                 new ClusterSettings("real", new ClusterSize(0, 1, 2, 1, 0, false), "127.0.0.2", false, "", "",
+                        ExtraFlags.NONE,
                         java.time.Duration.ZERO),
                 home.resolve("config"), RANDOM).cluster();
 
@@ -216,7 +219,8 @@ final class ClusterTest {
                 StandardCharsets.UTF_16LE);
         Cluster cluster = clusters()
                 .create(new ClusterSettings("one", new ClusterSize(1, 1, 1, 1, 1, false), "127.0.0.1", true,
-                        rules.toString(), profiles.toString(), java.time.Duration.ZERO), home.resolve("config"), RANDOM)
+                        rules.toString(), profiles.toString(), ExtraFlags.NONE, java.time.Duration.ZERO),
+                        home.resolve("config"), RANDOM)
                 .cluster();
 
         assertThat(Files.readString(cluster.directory().behavior())).isEqualTo("kind: Behavior\r\n");
@@ -345,7 +349,8 @@ final class ClusterTest {
     }
 
     private ClusterState create(String name, ClusterSize size) throws Exception {
-        return clusters().create(new ClusterSettings(name, size, "127.0.0.1", false, "", "", java.time.Duration.ZERO),
+        return clusters().create(
+                new ClusterSettings(name, size, "127.0.0.1", false, "", "", ExtraFlags.NONE, java.time.Duration.ZERO),
                 Path.of("/it's/a config"),
                 RANDOM);
     }

@@ -30,6 +30,7 @@ final class ClusterSettingsTest {
 
         assertThat(settings).isEqualTo(
                 new ClusterSettings("myriad", new ClusterSize(10, 1, 1, 1, 1, false), "127.0.0.1", false, "", "",
+                        ExtraFlags.NONE,
                         Duration.ofMinutes(2)));
         assertThat(settings.size().inOneProcess()).isTrue();
     }
@@ -43,6 +44,7 @@ final class ClusterSettingsTest {
 
         assertThat(settings).isEqualTo(
                 new ClusterSettings("from-file", new ClusterSize(3, 3, 1, 0, 1, false), "127.0.0.1", false, "", "",
+                        ExtraFlags.NONE,
                         Duration.ofMinutes(2)));
     }
 
@@ -75,7 +77,60 @@ final class ClusterSettingsTest {
         assertThat(ClusterSettings.resolve(Map.of(), Map.of(), Optional.of(file)))
                 .isEqualTo(new ClusterSettings("big", new ClusterSize(1000, 3, 2, 2, 0, true), "192.0.2.7", true,
                         file.resolveSibling("rules/crash.yaml").toString(),
-                        file.resolveSibling("packing.yaml").toString(), Duration.ofSeconds(90)));
+                        file.resolveSibling("packing.yaml").toString(), ExtraFlags.NONE, Duration.ofSeconds(90)));
+    }
+
+    @Test
+    void readsAFileAsOtherProgramsSaveIt() throws Exception {
+        Path file = file("---\n" + HEADER
+                + "taint: True\nseparate: yes\nbehavior: ~/rules.yaml\nscheduling: null\nextraFlags:\n---\n");
+
+        ClusterSettings settings = ClusterSettings.resolve(Map.of(), Map.of(), Optional.of(file));
+
+        assertThat(settings.taint()).isTrue();
+        assertThat(settings.size().separate()).isTrue();
+        assertThat(settings.behavior()).isEqualTo(System.getProperty("user.home") + "/rules.yaml");
+        assertThat(settings.scheduling()).isEmpty();
+    }
+
+    @Test
+    void refusesKindsFileByItsVersion() throws Exception {
+        Path file = file("kind: Cluster\nnodes:\n- role: worker\napiVersion: kind.x-k8s.io/v1alpha4\n");
+
+        assertComplaint(file, file + ": wrong apiVersion: 'kind.x-k8s.io/v1alpha4' is not known;"
+                + " this version reads 'apiVersion: config.myriad.io/v1alpha1'");
+    }
+
+    @Test
+    void flagsForServicesFromTheCommandLineReplaceThoseOfTheFile() throws Exception {
+        Path file = file(HEADER + """
+                extraFlags:
+                  apiserver: [--audit-policy-file=policy.yaml, audit-log-path=-, v=1, --runtime-config=api/all=true]
+                  hollowNodes: {cpu: 4}
+                """);
+
+        ExtraFlags flags = ClusterSettings.resolve(Map.of(), Map.of(), Optional.of(file))
+                .with(ExtraFlags.NONE.plus("apiserver", ExtraFlags.Flag.parse("--v=2", "test"))).extraFlags();
+
+        assertThat(flags.of("apiserver")).map(Object::toString).containsExactly(
+                "--audit-policy-file=" + file.resolveSibling("policy.yaml"), "--audit-log-path=-",
+                "--runtime-config=api/all=true", "--v=2");
+        assertThat(flags.of("hollow-nodes")).map(Object::toString).containsExactly("--cpu=4");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+            "[--v=2]                      | must have the flags of each service, such as 'apiserver: [--v=2]'",
+            "{etcd: []}                   | unknown service 'etcd'; known services: store, apiserver, controller, scheduler, hollow-nodes",
+            "{store: --v=2}               | store must be a list of flags",
+            "{store: [data-dir=/]}        | --data-dir is set by the command, and cannot be changed",
+            "{scheduler: [--config=a]}    | --config is set by the command; use --scheduling",
+            "{store: [--v 2]}             | must be NAME=VALUE, such as audit-log-maxage=7",
+            "{store: [\"v=1\\n[apiserver]\"]} | the value of --v has a control character"})
+    void refusesFlagsThatCannotWork(String value, String complaint) throws Exception {
+        Path file = file(HEADER + "extraFlags: " + value + "\n");
+
+        assertComplaint(file, file + ":3: extraFlags: " + complaint);
     }
 
     @Test
@@ -84,7 +139,7 @@ final class ClusterSettingsTest {
 
         assertComplaint(file,
                 file + ":4: unknown key 'node'; known keys: apiVersion, kind, name, nodes, stores, apiservers, "
-                        + "controllers, schedulers, listen, taint, separate, behavior, scheduling, wait");
+                        + "controllers, schedulers, listen, taint, separate, behavior, scheduling, wait, extraFlags");
     }
 
     @Test
@@ -98,7 +153,7 @@ final class ClusterSettingsTest {
     void refusesOtherVersionsAndKinds() throws Exception {
         Path file = file("apiVersion: config.myriad.io/v2\nkind: Cluster\n");
         assertComplaint(file, file
-                + ": apiVersion 'config.myriad.io/v2' is not known: this version reads 'apiVersion: config.myriad.io/v1alpha1'");
+                + ": wrong apiVersion: 'config.myriad.io/v2' is not known; this version reads 'apiVersion: config.myriad.io/v1alpha1'");
 
         file("nodes: 3\n");
         assertComplaint(file, file + ": key 'apiVersion' is missing: 'apiVersion: config.myriad.io/v1alpha1'");

@@ -1,0 +1,31 @@
+package io.myriad.cli.settings;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+import io.myriad.cli.UserError;
+import io.myriad.cli.settings.ExtraFlags.Flag;
+
+/** Paths as users write them where no shell expands them: in files, and after the {@code =} of a flag. */
+final class UserPaths {
+    private UserPaths() {}
+
+    /** The path with a leading {@code ~/} replaced by the home directory; a relative one begins at the base. Empty stays empty. */
+    static String resolve(Path base, String path) {
+        try {
+            return path.isEmpty()
+                    ? ""
+                    : path.startsWith("~/")
+                            ? Path.of(System.getProperty("user.home"), path.substring(2)).toString()
+                            : base.resolve(path).toString();
+        } catch (InvalidPathException e) {
+            throw new UserError("invalid path: " + e.getReason(), e);
+        }
+    }
+
+    /** The same for the values of flags that name files. */
+    static ExtraFlags resolve(Path base, ExtraFlags flags) {
+        return flags.map((String service,
+                Flag flag) -> flag.namesInput() || flag.namesOutput() ? flag.with(resolve(base, flag.value())) : flag);
+    }
+}
