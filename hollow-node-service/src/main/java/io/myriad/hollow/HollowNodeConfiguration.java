@@ -20,7 +20,9 @@ final class HollowNodeConfiguration {
         // Ready means that all nodes are registered and have a lease.
         context.registerBean("nodes", HealthIndicator.class, () -> {
             HollowNodeService service = context.getBean(HollowNodeService.class);
-            return () -> (service.readyNodes() == service.nodes() ? Health.up() : Health.outOfService())
+            return () -> (service.isLive() && service.readyNodes() == service.nodes()
+                    ? Health.up()
+                    : Health.outOfService())
                     .withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes()).build();
         });
     }

@@ -53,8 +53,17 @@ public record HollowNodeOptions(ClientConnection api, boolean separateConnection
         }
         return new HollowNodeOptions(ClientConnection.of(flags), flags.isOn("--separate-connections"),
                 nodes, profile,
-                BehaviorFile.read("--behavior", flags.file("--behavior")), serving,
+                behavior(flags), serving,
                 ServiceOptions.of(flags));
+    }
+
+    private static BehaviorFile behavior(Flags flags) {
+        BehaviorFile behavior = BehaviorFile.read("--behavior", flags.file("--behavior"));
+        List<String> warnings = behavior.rules().warnings();
+        if (flags.isOn("--strict-behavior") && !warnings.isEmpty()) {
+            throw new InvalidFlagException("--behavior: " + flags.file("--behavior") + ": " + warnings.getFirst());
+        }
+        return behavior;
     }
 
     private static List<Cidr> clusterRanges(Flags flags) {

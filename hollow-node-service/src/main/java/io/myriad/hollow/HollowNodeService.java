@@ -96,7 +96,8 @@ public final class HollowNodeService implements Service {
         if (options.serving().port() != 0) {
             ClientAuthorizer authorizer = new ClientAuthorizer(clients.client());
             KubeletServer kubelets = KubeletServer.start(options.serving(), new ComponentPages(
-                    Map.of("nodes", () -> readyNodes() == nodes()), metricsText, authorizer), authorizer,
+                    Map.of("nodes", () -> readyNodes() == nodes()), metricsText, authorizer)
+                    .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
             writer.podsSeenBy(kubelets::podChanged);
             server = kubelets;
@@ -105,6 +106,9 @@ public final class HollowNodeService implements Service {
         thread.start();
         players.forEach(player -> player.start(clients.informers()));
     }
+
+    @Override
+    public boolean isLive() { return loop.isLive(); }
 
     /** How many nodes are registered and alive. */
     public int readyNodes() {

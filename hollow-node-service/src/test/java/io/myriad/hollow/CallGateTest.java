@@ -40,4 +40,20 @@ class CallGateTest {
         assertThat(ApiNodeWriter.resourceVersion(lease)).isEqualTo("1234");
         assertThat(ApiNodeWriter.resourceVersion(new byte[0])).isEmpty();
     }
+
+    @Test
+    void callsThatThrowOrCompleteAtOnceLetTheNextOnesStart() {
+        CallGate single = new CallGate(1, Integer.MAX_VALUE);
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        single.call(() -> first);
+        single.call(() -> {
+            throw new StackOverflowError("on purpose");
+        });
+        for (int i = 0; i < 100_000; i++) {
+            single.call(() -> CompletableFuture.completedFuture(null));
+        }
+        first.complete(null);
+        assertThat(single.waiting()).isZero();
+        assertThat(single.calls()).isZero();
+    }
 }

@@ -76,6 +76,8 @@ class HollowNodeOptionsTest {
         assertThat(HollowNodeOptions.parse("--behavior", file.toString()).behavior().rules().warnings())
                 .map(warning -> warning.substring(0, warning.indexOf(':')))
                 .containsExactly("rules[1].namespaces", "rules[2].ownerKinds");
+        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString(), "--strict-behavior"))
+                .hasMessageStartingWith("--behavior: " + file + ": rules[1].namespaces: \"Shop\" matches no pod: ");
     }
 
     @Test

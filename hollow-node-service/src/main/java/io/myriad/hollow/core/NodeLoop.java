@@ -36,6 +36,7 @@ public final class NodeLoop {
     private int startedNodes;
     private volatile int readyNodes;
     private volatile int pods;
+    private volatile boolean failed;
 
     /**
      * Prepares nodes 0 to {@code nodes} - 1.
@@ -59,14 +60,28 @@ public final class NodeLoop {
     /** Tells a kubelet something. Waits while the mailbox is full; thread-safe. */
     public void submit(NodeInput input) {
         try {
-            mailbox.put(input);
+            while (!failed && !mailbox.offer(input, 1, TimeUnit.SECONDS)) {
+                // Producers are threads of the API client, and must not wait for a loop that has ended.
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Works until the thread is interrupted. */
+    /** Works until the thread is interrupted, or until an error outside of any kubelet makes the loop not live. */
     public void run(LongSupplier millis) {
+        try {
+            work(millis);
+        } catch (RuntimeException | Error e) {
+            failed = true;
+            log.error("The simulated nodes have stopped and need a restart", e);
+        }
+    }
+
+    /** False if the loop has ended with an error. Any thread. */
+    public boolean isLive() { return !failed; }
+
+    private void work(LongSupplier millis) {
         api.watchNodes(name -> profile.number(name, kubelets.length));
         while (!Thread.currentThread().isInterrupted()) {
             boolean more = step(millis.getAsLong());

@@ -23,6 +23,8 @@ public final class NodeObjects {
     /** The label by which simulated nodes are told from real ones, and the key of their taint. */
     private static final String SIMULATED = "myriad.io/simulated";
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
+    /** Tells the API server that it must not connect to the addresses of the node or of its pods. */
+    private static final String RUNTIME = "hollow://0.1.0";
     private static final long EPHEMERAL_BYTES = 100L << 30;
     /** What a healthy node says, as type, reason and message of conditions. */
     private static final String[][] CONDITIONS = {
@@ -70,7 +72,7 @@ public final class NodeObjects {
         String machine = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
         status.putObject("nodeInfo").put("machineID", machine.replace("-", "")).put("systemUUID", machine)
                 .put("bootID", machine).put("kernelVersion", System.getProperty("os.version", "unknown"))
-                .put("osImage", "Myriad hollow node").put("containerRuntimeVersion", "hollow://0.1.0")
+                .put("osImage", "Myriad hollow node").put("containerRuntimeVersion", RUNTIME)
                 .put("kubeletVersion", NodeProfile.KUBELET_VERSION).put("kubeProxyVersion", "")
                 .put("operatingSystem", "linux").put("architecture", "amd64");
         return node;
@@ -120,6 +122,7 @@ public final class NodeObjects {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode status = patch.putObject("status");
         conditions(status, turned, now);
+        status.putObject("nodeInfo").put("containerRuntimeVersion", RUNTIME); // the Node may have been created by a user
         ArrayNode addresses = status.putArray("addresses");
         if (hostAddresses.stream().anyMatch(address -> address.contains(":"))) {
             // Addresses are merged by type, which fails for two of one type. Kubelets replace the list too.

@@ -128,6 +128,8 @@ class NodeLoopPodsTest extends NodeLoopFixture {
         assertThat(api.bodies.getLast().path("status").path("addresses").valueStream()
                 .filter(address -> address.path("type").asString("").equals("InternalIP"))
                 .map(address -> address.path("address").asString())).containsExactly(ofNode.split(","));
+        assertThat(api.bodies.getLast().path("status").path("nodeInfo").path("containerRuntimeVersion").asString())
+                .startsWith("hollow://");
         tell(new NodeInput.PodSeen(0, null, web("", "'phase':'Pending'")));
         answerPod(200);
         pass(130);

@@ -1,7 +1,9 @@
 package io.myriad.hollow.core;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -135,6 +137,16 @@ class PodIsolationTest {
         node.advance(2_000);
         assertThat(node.api.take()).contains("renew lease node-0");
         anotherPodStarts();
+    }
+
+    @Test
+    void anErrorOutsideOfAnyKubeletMakesTheLoopNotLive() {
+        NodeLoop loop = new NodeLoop(NodeLoopFixture.profile(0, false), 1, node.api, () -> Instant.EPOCH, new Random(1),
+                0);
+        assertThat(loop.isLive()).isTrue();
+        node.api.failing = "watch nodes";
+        loop.run(() -> 0);
+        assertThat(loop.isLive()).isFalse();
     }
 
     @Test
