@@ -5,9 +5,11 @@ import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1String;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -15,6 +17,7 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
@@ -23,6 +26,9 @@ import org.bouncycastle.pkcs.PKCSException;
 
 /** A request for a certificate, PKCS #10. */
 public final class CertificateRequest {
+    private static final Set<ASN1ObjectIdentifier> INSECURE = Set.of(PKCSObjectIdentifiers.md2WithRSAEncryption,
+            PKCSObjectIdentifiers.md5WithRSAEncryption);
+
     private final PKCS10CertificationRequest request;
     private final List<GeneralName> alternativeNames;
 
@@ -49,6 +55,29 @@ public final class CertificateRequest {
             throw new GeneralSecurityException("malformed certificate request: " + damaged.getMessage(), damaged);
         }
         throw new GeneralSecurityException("PEM block type must be CERTIFICATE REQUEST");
+    }
+
+    /**
+     * Reads DER.
+     *
+     * @throws GeneralSecurityException if it is something else, or damaged
+     */
+    public static CertificateRequest parse(byte[] der) throws GeneralSecurityException {
+        try {
+            return new CertificateRequest(new PKCS10CertificationRequest(der));
+        } catch (IOException | RuntimeException damaged) {
+            throw new GeneralSecurityException("malformed certificate request: " + damaged.getMessage(), damaged);
+        }
+    }
+
+    /** Whether both have the same content. */
+    public boolean isSame(CertificateRequest other) {
+        return request.equals(other.request);
+    }
+
+    /** The key that the certificate is requested for. */
+    public SubjectPublicKeyInfo publicKey() {
+        return request.getSubjectPublicKeyInfo();
     }
 
     /** The subject's common name; the last one if it has several, empty without. */
@@ -96,14 +125,16 @@ public final class CertificateRequest {
         return alternativeNames.stream().filter(name -> name.getTagNo() == kind).toList();
     }
 
-    /** What asks for the certificate, if it has the key that the certificate is for. */
-    PKCS10CertificationRequest verified() throws GeneralSecurityException {
+    /** @throws GeneralSecurityException unless the request is signed with the key that it is for */
+    public void verify() throws GeneralSecurityException {
+        if (INSECURE.contains(request.getSignatureAlgorithm().getAlgorithm())) {
+            throw new GeneralSecurityException("the certificate request is signed with an insecure algorithm");
+        }
         try {
-            if (request.isSignatureValid(
-                    new JcaContentVerifierProviderBuilder().build(request.getSubjectPublicKeyInfo()))) {
-                return request;
+            if (request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(publicKey()))) {
+                return;
             }
-        } catch (OperatorCreationException | PKCSException unsupported) {
+        } catch (OperatorCreationException | PKCSException | RuntimeException unsupported) {
             throw new GeneralSecurityException("unable to verify certificate request signature", unsupported);
         }
         throw new GeneralSecurityException("the signature of the certificate request is invalid");

@@ -79,13 +79,14 @@ public final class CertificateSigner {
     public X509Certificate sign(CertificateRequest request, Collection<String> usages, Instant start, Instant end)
             throws GeneralSecurityException {
         KeyUses uses = KeyUses.named(usages);
+        request.verify();
         X509Certificate issuer = authority.chain().getFirst();
         X500Name subject = subject(request);
         try {
             X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                     X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded()),
                     new BigInteger(SERIAL_NUMBER_BITS, RANDOM), Date.from(start), Date.from(end), subject,
-                    request.verified().getSubjectPublicKeyInfo());
+                    request.publicKey());
             uses.addTo(builder);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             byte[] keyIdentifier = issuer.getExtensionValue(Extension.subjectKeyIdentifier.getId());

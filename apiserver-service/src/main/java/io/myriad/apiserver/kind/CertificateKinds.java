@@ -1,5 +1,6 @@
 package io.myriad.apiserver.kind;
 
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,7 +17,6 @@ final class CertificateKinds {
     private static final long MIN_SECONDS = 3600;
     private static final long MAX_SECONDS = 91L * 24 * 3600;
     private static final int MAX_BUNDLE_BYTES = 1 << 20;
-    private static final int MAX_PROOF_BYTES = 10 * 1024;
 
     private static final int SIGNER_DOMAIN_LIMIT = 253;
     /** A domain, a slash, a namespace, a dot and a name. */
@@ -93,7 +93,7 @@ final class CertificateKinds {
         }
     }
 
-    static Strategy podCertificateRequest() {
+    static Strategy podCertificateRequest(InstantSource clock) {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check spec = check.at("spec");
             Check signer = spec.at("signerName").required();
@@ -115,28 +115,15 @@ final class CertificateKinds {
             if (seconds.present() && (seconds.number() < MIN_SECONDS || seconds.number() > MAX_SECONDS)) {
                 seconds.invalid("must be in the range [" + MIN_SECONDS + ", " + MAX_SECONDS + "]");
             }
-            proof(spec);
-        }).updateRules((check, old) -> check.at("spec").unchanged(old.path("spec"))).defaults(request -> {
-            if (request.path("spec") instanceof ObjectNode spec) {
-                Defaults.number(spec, "maxExpirationSeconds", 86_400);
-            }
-        }).selectable(Map.of("spec.signerName", List.of("spec", "signerName"), "spec.podName",
-                List.of("spec", "podName"), "spec.nodeName", List.of("spec", "nodeName"))).notSelectableByNamespace();
-    }
-
-    /** The key is proved either by a stub of a request that it signed, or by a signature over the pod's uid. */
-    private static void proof(Check spec) {
-        boolean stub = !spec.at("stubPKCS10Request").empty();
-        boolean key = !spec.at("pkixPublicKey").empty();
-        boolean possession = !spec.at("proofOfPossession").empty();
-        if (stub == (key || possession) || !stub && key != possession) {
-            spec.invalid("exactly one of stubPKCS10Request, or pkixPublicKey and proofOfPossession must be specified");
-        }
-        for (String field : new String[]{"stubPKCS10Request", "pkixPublicKey", "proofOfPossession"}) {
-            if (Certificates.decoded(spec.at(field).text()).length() > MAX_PROOF_BYTES) {
-                spec.at(field).invalid("must be at most " + MAX_PROOF_BYTES + " bytes long");
-            }
-        }
+        }).createRules(check -> PodCertificateRules.proof(check.at("spec")))
+                .statusRules((check, old) -> PodCertificateRules.status(check, old, clock.instant()))
+                .updateRules((check, old) -> check.at("spec").unchanged(old.path("spec"))).defaults(request -> {
+                    if (request.path("spec") instanceof ObjectNode spec) {
+                        Defaults.number(spec, "maxExpirationSeconds", 86_400);
+                    }
+                }).selectable(Map.of("spec.signerName", List.of("spec", "signerName"), "spec.podName",
+                        List.of("spec", "podName"), "spec.nodeName", List.of("spec", "nodeName")))
+                .notSelectableByNamespace();
     }
 
     /** A missing text is checked as an empty one. */

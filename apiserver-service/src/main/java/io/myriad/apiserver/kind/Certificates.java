@@ -1,44 +1,27 @@
 package io.myriad.apiserver.kind;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.certificates.CertificateRequest;
+
 /**
  * Validates the format of certificates in objects, but not whether they are trusted. The JDK's parser is not used, as it
  * rejects certificates without a subject.
  */
 final class Certificates {
-    private static final String CERTIFICATE = "CERTIFICATE";
-    private static final Pattern BLOCK = Pattern.compile(
-            "-----BEGIN (?<type>[^\n]*)-----\\s*\n(?<headers>(?:[^\n]*:[^\n]*\n)*)(?<body>[^-]*)-----END \\k<type>-----");
-
-    /**
-     * A block of PEM.
-     *
-     * @param headers whether it has any
-     */
-    private record Block(String type, boolean headers, byte[] content) {
-        @Nullable
-        X509CertificateHolder certificate() {
-            try {
-                return new X509CertificateHolder(content);
-            } catch (IOException broken) {
-                return null;
-            }
-        }
-    }
+    private static final String CERTIFICATE = PemBlock.CERTIFICATE;
 
     private Certificates() {}
 
@@ -52,20 +35,21 @@ final class Certificates {
             return List.of("tls: failed to parse certificate");
         }
         String key = decoded(data.path("tls.key").stringValue(""));
-        return key.matches("(?s).*-----BEGIN ([A-Z]+ )?PRIVATE KEY-----.*")
+        return PemBlock.all(key).stream().anyMatch(block -> block.type().endsWith("PRIVATE KEY"))
                 ? List.of()
                 : List.of("tls: failed to find any PEM data in key input");
     }
 
     /** Whether the PEM text in base64 has a certificate that can be read, whatever else is there. */
     static boolean hasSome(String encoded) {
-        return blocks(decoded(encoded)).stream()
-                .anyMatch(block -> block.type.equals(CERTIFICATE) && !block.headers && block.certificate() != null);
+        return PemBlock.all(decoded(encoded)).stream()
+                .anyMatch(block -> block.type().equals(CERTIFICATE) && !block.headers() && block.certificate() != null);
     }
 
     /** How many certificates there are in PEM text; 0 when one of them is none. */
-    static int count(String pem) {
-        List<Block> certificates = blocks(pem).stream().filter(block -> block.type.equals(CERTIFICATE)).toList();
+    private static int count(String pem) {
+        List<PemBlock> certificates = PemBlock.all(pem).stream().filter(block -> block.type().equals(CERTIFICATE))
+                .toList();
         return certificates.stream().allMatch(block -> block.certificate() != null) ? certificates.size() : 0;
     }
 
@@ -73,20 +57,20 @@ final class Certificates {
     static List<String> anchorProblems(String pem) {
         List<String> problems = new ArrayList<>();
         Map<ByteBuffer, List<Integer>> anchors = new LinkedHashMap<>();
-        List<Block> blocks = blocks(pem);
+        List<PemBlock> blocks = PemBlock.all(pem);
         for (int i = 0; i < blocks.size(); i++) {
-            Block block = blocks.get(i);
+            PemBlock block = blocks.get(i);
             X509CertificateHolder certificate = block.certificate();
-            if (!block.type.equals(CERTIFICATE)) {
-                problems.add("entry " + i + " has bad block type: " + block.type);
-            } else if (block.headers) {
+            if (!block.type().equals(CERTIFICATE)) {
+                problems.add("entry " + i + " has bad block type: " + block.type());
+            } else if (block.headers()) {
                 problems.add("entry " + i + " has PEM block headers");
             } else if (certificate == null) {
                 problems.add("entry " + i + " does not parse as X.509");
             } else if (!isAuthority(certificate)) {
                 problems.add("entry " + i + " does not have the CA bit set");
             } else {
-                anchors.computeIfAbsent(ByteBuffer.wrap(block.content), content -> new ArrayList<>()).add(i);
+                anchors.computeIfAbsent(ByteBuffer.wrap(block.content()), content -> new ArrayList<>()).add(i);
             }
         }
         if (!problems.isEmpty()) {
@@ -101,22 +85,45 @@ final class Certificates {
     }
 
     private static boolean isAuthority(X509CertificateHolder certificate) {
-        BasicConstraints constraints = BasicConstraints.fromExtensions(certificate.getExtensions());
-        return constraints != null && constraints.isCA();
+        try {
+            BasicConstraints constraints = BasicConstraints.fromExtensions(certificate.getExtensions());
+            return constraints != null && constraints.isCA();
+        } catch (IllegalArgumentException | IllegalStateException malformed) {
+            return false;
+        }
     }
 
-    /** The blocks of PEM text; as in Go, what is between them and what is malformed is ignored. */
-    private static List<Block> blocks(String pem) {
-        List<Block> blocks = new ArrayList<>();
-        BLOCK.matcher(pem).results().forEach(found -> {
-            try {
-                blocks.add(new Block(found.group("type"), !found.group("headers").isEmpty(),
-                        Base64.getDecoder().decode(found.group("body").replaceAll("\\s", ""))));
-            } catch (IllegalArgumentException notBase64) {
-                // No block.
+    /** What is wrong with the PEM text of an issued certificate, or null. */
+    static @Nullable String chainProblem(String pem) {
+        List<PemBlock> blocks = PemBlock.all(pem);
+        for (PemBlock block : blocks) {
+            if (!block.type().equals(CERTIFICATE)) {
+                return "only CERTIFICATE PEM blocks are allowed, found \"" + block.type() + "\"";
             }
-        });
-        return blocks;
+            if (block.headers()) {
+                return "no PEM block headers are permitted";
+            }
+            if (block.certificate() == null) {
+                return "x509: malformed certificate";
+            }
+        }
+        return blocks.isEmpty() ? "must contain at least one CERTIFICATE PEM block" : null;
+    }
+
+    /** What is wrong with the PEM text of a certificate request, including its signature; or null. */
+    static @Nullable String requestProblem(String pem) {
+        List<PemBlock> blocks = PemBlock.all(pem);
+        if (blocks.isEmpty() || !blocks.getFirst().type().equals("CERTIFICATE REQUEST")) {
+            return "PEM block type must be CERTIFICATE REQUEST";
+        }
+        try {
+            CertificateRequest request = CertificateRequest.parse(blocks.getFirst().content());
+            request.verify();
+            // Admission and signers read the text with other PEM parsers, and must find the request that is checked.
+            return request.isSame(CertificateRequest.parse(pem)) ? null : "must have a single certificate request";
+        } catch (GeneralSecurityException invalid) {
+            return invalid.getMessage();
+        }
     }
 
     /** The text behind base64, or empty when it is none. */

@@ -9,9 +9,11 @@ import java.util.regex.Pattern;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.codec.JsonSyntax;
 import io.myriad.api.value.Names;
 
 /** The smaller kinds of the core group. */
@@ -54,7 +56,7 @@ final class CoreKinds {
             data(check, "data", "data");
             String type = check.at("type").text();
             for (String key : SECRET_KEYS.getOrDefault(type, List.of())) {
-                if (!check.at("data").key(key).present()) {
+                if (!check.at("data").key(key).present() || type.equals("kubernetes.io/ssh-auth")) {
                     check.at("data").key(key).required();
                 }
             }
@@ -66,7 +68,8 @@ final class CoreKinds {
                 check.at("data").key("username").required();
                 check.at("data").key("password").required();
             }
-        }).updateRules((check, old) -> {
+        }).createRules(check -> registryCredentials(check, MissingNode.getInstance())).updateRules((check, old) -> {
+            registryCredentials(check, old);
             check.at("type").unchanged(old.path("type"));
             immutable(check, old, "data");
         }).onUpdate((secret, old) -> {
@@ -78,17 +81,42 @@ final class CoreKinds {
                 : List.of()).selectable(Map.of("type", List.of("type")));
     }
 
+    /** Credentials for registries are a JSON object. Those that are stored already are not checked again. */
+    private static void registryCredentials(Check secret, JsonNode old) {
+        String type = secret.at("type").text();
+        if (!type.equals("kubernetes.io/dockerconfigjson") && !type.equals("kubernetes.io/dockercfg")) {
+            return;
+        }
+        String key = "." + type.substring(type.indexOf('/') + 1);
+        Check value = secret.at("data").key(key);
+        if (!value.present() || value.value().equals(old.path("data").path(key))) {
+            return;
+        }
+        String json = Certificates.decoded(value.text());
+        String problem = JsonSyntax.error(json.getBytes(StandardCharsets.ISO_8859_1));
+        if (problem != null || !json.strip().startsWith("{") && !json.strip().equals("null")) {
+            value.invalidKey("<secret contents redacted>", problem == null ? "must be a JSON object" : problem);
+        }
+    }
+
+    /** @param fields the last one has values in base64, which count as the bytes that they stand for */
     private static void data(Check check, String blamed, String... fields) {
         long[] size = {0};
         for (String field : fields) {
+            boolean encoded = field.equals(fields[fields.length - 1]);
             check.at(field).entries((key, value) -> {
                 Names.configMapKey(key).forEach(message -> value.invalidKey(key, message));
-                size[0] += value.text().length();
+                size[0] += encoded ? decodedLength(value.text()) : Names.utf8Length(value.text());
             });
         }
         if (size[0] > DATA_SIZE_LIMIT_BYTES) {
             check.add(FieldError.tooLong(blamed, DATA_SIZE_LIMIT_BYTES));
         }
+    }
+
+    private static long decodedLength(String base64) {
+        int padding = base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0;
+        return (base64.length() - padding) * 3L / 4;
     }
 
     private static void immutable(Check check, ObjectNode old, String... fields) {

@@ -107,9 +107,9 @@ public final class SigningRequestStatus {
             if (!issued.isEmpty()) {
                 certificate.forbidden("updates may not modify existing certificate content");
             }
-            if (!certificate.empty() && Certificates.count(Certificates.decoded(certificate.text())) == 0) {
-                certificate.fresh().add(FieldError.invalid(certificate.path(), "<certificate data>",
-                        "must contain at least one CERTIFICATE PEM block"));
+            String problem = Certificates.chainProblem(Certificates.decoded(certificate.text()));
+            if (!certificate.empty() && problem != null) {
+                certificate.fresh().add(FieldError.invalid(certificate.path(), "<certificate data>", problem));
             }
         }
         return errors;

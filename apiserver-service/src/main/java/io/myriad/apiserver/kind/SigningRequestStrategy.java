@@ -45,16 +45,17 @@ final class SigningRequestStrategy implements Strategy {
     public List<FieldError> validateCreate(ObjectNode request) {
         List<FieldError> errors = new ArrayList<>();
         Check spec = Check.of(request, errors).at("spec");
+        Check pem = spec.at("request");
+        String problem = Certificates.requestProblem(Certificates.decoded(pem.text()));
+        if (problem != null) {
+            pem.invalid(problem);
+        }
         Check usages = spec.at("usages");
         if (usages.empty()) {
             usages.required();
         }
         usages.items(usage -> usage.oneOfAlways(USAGES.stream().sorted().toArray(String[]::new)));
         usages.unique("", usage -> usage.stringValue(""));
-        Check pem = spec.at("request");
-        if (!Certificates.decoded(pem.text()).contains("-----BEGIN CERTIFICATE REQUEST-----")) {
-            pem.add(FieldError.invalid(pem.path(), pem.text(), "PEM block type must be CERTIFICATE REQUEST"));
-        }
         Check signer = spec.at("signerName").required();
         if (signer.is("kubernetes.io/legacy-unknown")) {
             signer.invalid("the legacy signerName is not allowed via this API version");
@@ -70,9 +71,8 @@ final class SigningRequestStrategy implements Strategy {
 
     @Override
     public List<FieldError> validateUpdate(Target target, ObjectNode request, ObjectNode old) {
-        return target == Target.MAIN
-                ? validateCreate(request)
-                : SigningRequestStatus.validate(request, old, false);
+        // An update of the object itself keeps both spec and status.
+        return target == Target.MAIN ? List.of() : SigningRequestStatus.validate(request, old, false);
     }
 
     @Override

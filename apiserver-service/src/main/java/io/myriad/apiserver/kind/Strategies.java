@@ -130,7 +130,7 @@ public final class Strategies {
         put("apiregistration.k8s.io", "APIService", ExtensionKinds.apiService(clock));
         put("certificates.k8s.io", "CertificateSigningRequest", new SigningRequestStrategy(clock));
         put("certificates.k8s.io", "ClusterTrustBundle", CertificateKinds.trustBundle());
-        put("certificates.k8s.io", "PodCertificateRequest", CertificateKinds.podCertificateRequest());
+        put("certificates.k8s.io", "PodCertificateRequest", CertificateKinds.podCertificateRequest(clock));
         put("storagemigration.k8s.io", "StorageVersionMigration", MigrationKind.strategy());
     }
 }
