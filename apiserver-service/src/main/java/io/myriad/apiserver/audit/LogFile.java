@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,7 +17,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
 import org.jspecify.annotations.Nullable;
@@ -75,14 +74,22 @@ final class LogFile implements AuditSink {
         if (directory != null) {
             Files.createDirectories(directory);
         }
-        boolean isNew = !Files.exists(file);
-        OutputStream opened = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        if (isNew && Files.getFileStore(file).supportsFileAttributeView("posix")) {
-            Files.setPosixFilePermissions(file,
-                    Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
-        }
+        createPrivate(file);
+        OutputStream opened = Files.newOutputStream(file, StandardOpenOption.APPEND);
         size = Files.size(file);
         return opened;
+    }
+
+    /** Creates a file that only its owner can read, unless it exists. */
+    private static void createPrivate(Path file) throws IOException {
+        if (Files.exists(file)) {
+            return;
+        }
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } else {
+            Files.createFile(file);
+        }
     }
 
     @Override
@@ -114,6 +121,7 @@ final class LogFile implements AuditSink {
         Files.move(file, old, StandardCopyOption.REPLACE_EXISTING);
         if (rotation.compressed) {
             Path compressed = old.resolveSibling(old.getFileName() + ".gz");
+            createPrivate(compressed);
             try (OutputStream gzip = new GZIPOutputStream(Files.newOutputStream(compressed))) {
                 Files.copy(old, gzip);
             }

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -112,6 +113,19 @@ class AuditTrailTest {
         try (Stream<Path> files = Files.list(directory.resolve("logs"))) {
             assertThat(files.map(file -> file.getFileName().toString())).containsExactlyInAnyOrder("audit.log",
                     "audit-2026-01-02T03-04-09.123.log", "audit-2026-01-02T03-04-10.123.log");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerReadsCurrentAndCompressedLogs() throws Exception {
+        Path logs = directory.resolve("logs");
+        try (LogFile log = new LogFile(logs.resolve("audit.log"), new LogFile.Rotation(1, 0, Duration.ZERO, true),
+                () -> now)) {
+            log.write(List.of(new byte[1], new byte[1]));
+        }
+        for (String name : List.of("audit.log", "audit-2026-01-02T03-04-05.123.log.gz")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(logs.resolve(name))))
+                    .isEqualTo("rw-------");
         }
     }
 
