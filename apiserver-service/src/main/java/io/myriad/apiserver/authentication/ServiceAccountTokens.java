@@ -336,8 +336,11 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             return null;
         }
         try {
-            SignedJWT jwt = SignedJWT.parse(token);
+            SignedJWT jwt = parse(token);
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
+            if (claims.getIssuer() == null) {
+                return null;
+            }
             if (KEPT_ISSUER.equals(claims.getIssuer())) {
                 User user = accepted.stream().anyMatch(audiences::contains) && checked(jwt)
                         ? userOfKept(token, claims)
@@ -348,9 +351,20 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 return user;
             }
             return issuers.contains(claims.getIssuer()) && checked(jwt) && inTime(claims)
-                    && claims.getAudience().stream().anyMatch(accepted::contains) ? user(claims) : null;
+                    && accepted.stream().anyMatch(claims.getAudience()::contains) ? user(claims) : null;
         } catch (ParseException | JOSEException notAToken) {
             return null;
+        }
+    }
+
+    /** Parses header and claims. Nimbus throws unchecked exceptions for some malformed ones, such as {@code null}. */
+    private static SignedJWT parse(String token) throws ParseException {
+        try {
+            SignedJWT jwt = SignedJWT.parse(token);
+            jwt.getJWTClaimsSet();
+            return jwt;
+        } catch (RuntimeException malformed) {
+            throw new ParseException("malformed token", 0);
         }
     }
 

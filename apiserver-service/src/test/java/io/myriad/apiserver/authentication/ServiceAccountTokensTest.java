@@ -206,7 +206,7 @@ class ServiceAccountTokensTest {
     }
 
     /** Objects by hand. */
-    private static final class Objects implements ObjectLookup {
+    static final class Objects implements ObjectLookup {
         private final Map<String, ObjectNode> map = new HashMap<>();
 
         ObjectNode put(String resource, String namespace, String name, String text) {
