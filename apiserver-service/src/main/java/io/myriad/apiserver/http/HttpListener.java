@@ -2,7 +2,6 @@ package io.myriad.apiserver.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.ClosedChannelException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,6 +34,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
 import io.netty.handler.codec.http2.Http2Error;
@@ -354,12 +354,17 @@ public final class HttpListener implements AutoCloseable {
         if (cause instanceof Http2Exception || cause instanceof CorruptedWebSocketFrameException) {
             rejections.add(RejectionCounter.Reason.PROTOCOL);
         }
-        if (cause instanceof ClosedChannelException || cause instanceof IOException
-                || cause instanceof DecoderException || cause instanceof Http2Exception) {
+        if (isClientsFault(cause)) {
             log.debug("Connection closed: {}", cause.toString());
         } else {
             log.warn("Connection error: {}", cause.toString());
         }
+    }
+
+    /** Whether a connection failed because its client left or broke the protocol, which is not worth a warning. */
+    static boolean isClientsFault(Throwable cause) {
+        return cause instanceof IOException || cause instanceof DecoderException || cause instanceof Http2Exception
+                || cause instanceof PrematureChannelClosureException;
     }
 
     private void handshakeFailed(Channel channel, Throwable cause) {
