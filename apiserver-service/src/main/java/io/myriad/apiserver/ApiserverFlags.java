@@ -138,7 +138,8 @@ final class ApiserverFlags {
         // Where everything is allowed, an anonymous user would be an administrator.
         boolean anonymous = flags.isOn("--anonymous-auth")
                 && !authorization(flags).contains(AuthorizationMode.ALWAYS_ALLOW);
-        return new ApiserverOptions.Authentication(anonymous, flags.file("--client-ca-file"),
+        return new ApiserverOptions.Authentication(anonymous,
+                configuration != null && flags.isGiven("--anonymous-auth"), flags.file("--client-ca-file"),
                 flags.file("--token-auth-file"), issuers,
                 keys.isEmpty() && signingKey != null ? List.of(signingKey) : keys, signingKey,
                 audiences.isEmpty() ? issuers : audiences, keysAt.isEmpty() ? null : keysAt, longest,

@@ -88,6 +88,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
 
     /**
      * @param anonymous whether requests without credentials get the anonymous user rather than 401
+     * @param anonymousGiven whether a flag says so beside the configuration file, which then must not
      * @param clientCaFile authorities of client certificates, or null
      * @param tokenFile static tokens, or null
      * @param issuers issuers of service account tokens, the first one signs
@@ -102,7 +103,8 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param configuration issuers whose tokens are accepted, or null
      * @param oidc one such issuer, or null
      */
-    public record Authentication(boolean anonymous, @Nullable Path clientCaFile, @Nullable Path tokenFile,
+    public record Authentication(boolean anonymous, boolean anonymousGiven,
+            @Nullable Path clientCaFile, @Nullable Path tokenFile,
             List<String> issuers, List<Path> verificationKeyFiles, @Nullable Path signingKeyFile,
             List<String> audiences, @Nullable String jwksUri, Duration maxTokenLifetime, boolean extendTokens,
             @Nullable FrontProxy frontProxy, boolean bootstrapTokens, @Nullable Path configuration,

@@ -20,6 +20,7 @@ import io.myriad.apiserver.authentication.CertificateAuthenticator;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authentication.TokenFileAuthenticator;
 import io.myriad.apiserver.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.oidc.AuthenticationFile;
 import io.myriad.apiserver.oidc.ReloadMetrics;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.PemKeys;
@@ -62,7 +63,7 @@ final class RequestAuthentication implements AutoCloseable {
             AnonymousAccess configured = issuers.get().anonymous();
             anonymous = configured == null ? anonymous : configured;
         } else if (options.oidc() != null) {
-            authenticators.add(AuthenticationConfiguration.of(options.oidc(), clock));
+            authenticators.add(AuthenticationConfiguration.of(options.oidc(), options.issuers(), clock));
         }
         this.authenticator = new AuthenticatorChain(authenticators, anonymous);
     }
@@ -92,7 +93,7 @@ final class RequestAuthentication implements AutoCloseable {
 
     private Reloaded<AuthenticationConfiguration> issuers(Path file, ReloadMetrics reloads) throws IOException {
         return parts.add(Reloaded.every(Reloaded.INTERVAL, List.of(file),
-                () -> AuthenticationConfiguration.read(file, clock), reloaded -> {
+                new AuthenticationFile(file, options.issuers(), options.anonymousGiven(), clock), reloaded -> {
                     log.info(reloaded);
                     reloads.read(true);
                 }, failed -> {

@@ -36,7 +36,8 @@ class ClientTrustTest {
 
     private static ApiserverOptions.Authentication authentication(@Nullable Path clients,
             ApiserverOptions.@Nullable FrontProxy proxy) {
-        return new ApiserverOptions.Authentication(true, clients, null, List.of(), List.of(), null, List.of(), null,
+        return new ApiserverOptions.Authentication(true, false, clients, null, List.of(), List.of(), null, List.of(),
+                null,
                 Duration.ZERO, false, proxy, false, null, null);
     }
 }

@@ -24,7 +24,7 @@ final class AdmissionTypes implements CelTypeProvider {
             Map.of("group", TEXT, "version", TEXT, "kind", TEXT));
     private static final StructType VERSION_RESOURCE = struct("GroupVersionResource",
             Map.of("group", TEXT, "version", TEXT, "resource", TEXT));
-    private static final StructType USER = struct("UserInfo", Map.of("username", TEXT, "uid", TEXT, "groups", TEXTS,
+    static final StructType USER = struct("UserInfo", Map.of("username", TEXT, "uid", TEXT, "groups", TEXTS,
             "extra", MapType.create(TEXT, TEXTS)));
     static final StructType REQUEST = struct("AdmissionRequest", Map.ofEntries(Map.entry("kind", VERSION_KIND),
             Map.entry("resource", VERSION_RESOURCE), Map.entry("subResource", TEXT),

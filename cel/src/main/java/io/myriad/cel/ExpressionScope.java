@@ -4,6 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.cel.common.CelValidationException;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.navigation.CelNavigableAst;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.ListType;
@@ -32,6 +36,11 @@ public final class ExpressionScope {
     /** One thing whose type is not known, such as the claims of a token. */
     public static ExpressionScope of(String name) {
         return new ExpressionScope(Map.of(name, SimpleType.DYN), Map.of(), null);
+    }
+
+    /** The variable {@code user}, as the validation rules of an authenticator have it. */
+    public static ExpressionScope ofUser() {
+        return new ExpressionScope(Map.of("user", AdmissionTypes.USER), Map.of(), null);
     }
 
     /**
@@ -98,6 +107,24 @@ public final class ExpressionScope {
     /** Compiles an expression. What is wrong with it, the result says. */
     public AdmissionExpression compile(String expression, ExpressionResult result) {
         return AdmissionExpression.compile(expression, this, result);
+    }
+
+    /** Whether an expression has {@code variable.field} or {@code variable.?field}; false if it does not compile. */
+    public boolean selects(String expression, String variable, String field) {
+        try {
+            return CelNavigableAst.fromAst(Environment.check(compiler(null), expression)).getRoot().allNodes()
+                    .anyMatch(node -> selects(node.expr(), variable, field));
+        } catch (CelValidationException invalid) {
+            return false;
+        }
+    }
+
+    private static boolean selects(CelExpr node, String variable, String field) {
+        CelExpr.CelSelect select = node.selectOrDefault();
+        CelExpr.CelCall call = node.callOrDefault();
+        return select.field().equals(field) && select.operand().identOrDefault().name().equals(variable)
+                || call.function().equals("_?._") && call.args().getFirst().identOrDefault().name().equals(variable)
+                        && call.args().getLast().constantOrDefault().equals(CelConstant.ofValue(field));
     }
 
     /** @param patches the types of patches, for an expression that makes one */

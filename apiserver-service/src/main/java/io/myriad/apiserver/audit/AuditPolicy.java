@@ -2,29 +2,26 @@ package io.myriad.apiserver.audit;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.value.Names;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
-import io.myriad.files.TextFile;
+import io.myriad.apiserver.config.ConfigFile;
+import io.myriad.apiserver.config.ConfigNode;
 
 /**
  * An audit {@code Policy} of {@code audit.k8s.io/v1}. The first rule that matches a request determines its audit
  * level. Immutable.
  */
 public final class AuditPolicy {
-    private static final Pattern GROUP = Pattern
-            .compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
+    private static final List<String> TYPES = List.of("audit.k8s.io/v1 Policy");
 
     /**
      * What is recorded of a request.
@@ -88,96 +85,62 @@ public final class AuditPolicy {
      * @throws IOException when it cannot be read, or is no policy; the message names the file and the field
      */
     public static AuditPolicy read(Path file) throws IOException {
-        try {
-            return of(YamlReader.read(TextFile.readUtf8(file)));
-        } catch (StatusException | IllegalArgumentException wrong) {
-            throw new IOException(file + ": " + wrong.getMessage(), wrong);
-        }
+        return ConfigFile.read(file, AuditPolicy::of);
     }
 
-    static AuditPolicy of(ObjectNode document) {
-        String kind = document.path("apiVersion").asString("") + " " + document.path("kind").asString("");
-        if (!kind.equals("audit.k8s.io/v1 Policy")) {
-            throw new IllegalArgumentException("expected a Policy of audit.k8s.io/v1, found \"" + kind + "\"");
-        }
-        if (document.path("rules").isEmpty()) {
-            throw new IllegalArgumentException("rules: at least one rule is required");
-        }
-        Set<AuditStage> omitted = stages(document.path("omitStages"), "omitStages");
-        boolean omitsFields = document.path("omitManagedFields").asBoolean(false);
-        List<Rule> rules = new ArrayList<>();
-        for (JsonNode rule : document.path("rules")) {
-            rules.add(rule(rule, "rules[" + rules.size() + "]", omitted, omitsFields));
-        }
-        return new AuditPolicy(rules, new Decision(AuditLevel.NONE, omitted, omitsFields));
+    /** Decodes and validates a document. */
+    public static AuditPolicy of(ConfigNode document) {
+        ConfigNode.Fields policy = document.document(TYPES, "metadata", "rules", "omitStages", "omitManagedFields");
+        Decision fallback = new Decision(AuditLevel.NONE, stages(policy.at("omitStages")),
+                policy.at("omitManagedFields").flag());
+        return new AuditPolicy(policy.at("rules").requiredItems().stream().map(rule -> rule(rule, fallback)).toList(),
+                fallback);
     }
 
-    private static Rule rule(JsonNode rule, String at, Set<AuditStage> omitted, boolean omitsFields) {
-        List<String> paths = strings(rule.path("nonResourceURLs"));
-        for (String path : paths) {
+    private static Rule rule(ConfigNode given, Decision defaults) {
+        ConfigNode.Fields rule = given.fields("level", "users", "userGroups", "verbs", "resources", "namespaces",
+                "nonResourceURLs", "omitStages", "omitManagedFields");
+        ConfigNode paths = rule.at("nonResourceURLs");
+        for (ConfigNode item : paths.items()) {
+            String path = item.text();
             int star = path.indexOf('*');
-            if (!path.equals("*") && !path.startsWith("/") || star >= 0 && star < path.length() - 1) {
-                throw new IllegalArgumentException(
-                        at + ".nonResourceURLs: must start with / and may end with *: " + path);
-            }
+            item.require((path.equals("*") || path.startsWith("/")) && (star < 0 || star == path.length() - 1),
+                    "must start with / and may end with *: " + path);
         }
-        List<Resources> resources = new ArrayList<>();
-        for (JsonNode one : rule.path("resources")) {
-            Resources read = new Resources(one.path("group").asString(""), strings(one.path("resources")),
-                    strings(one.path("resourceNames")));
-            if (!read.group.isEmpty() && !read.group.equals("*") && !GROUP.matcher(read.group).matches()) {
-                throw new IllegalArgumentException(
-                        at + ".resources.group: must be a group without a version: " + read.group);
-            }
-            if (read.resources.isEmpty() && !read.names.isEmpty()) {
-                throw new IllegalArgumentException(at + ".resources.resourceNames: requires at least one resource");
-            }
-            resources.add(read);
-        }
-        List<String> namespaces = strings(rule.path("namespaces"));
-        if (!paths.isEmpty() && (!resources.isEmpty() || !namespaces.isEmpty())) {
-            throw new IllegalArgumentException(
-                    at + ".nonResourceURLs: must not be combined with resources");
-        }
-        Set<AuditStage> own = stages(rule.path("omitStages"), at + ".omitStages");
-        own.addAll(omitted);
-        JsonNode fields = rule.path("omitManagedFields");
-        return new Rule(strings(rule.path("users")), strings(rule.path("userGroups")), strings(rule.path("verbs")),
-                namespaces, List.copyOf(resources), paths, new Decision(level(rule.path("level").asString(""), at), own,
-                        fields.isBoolean() ? fields.asBoolean() : omitsFields));
+        List<Resources> resources = rule.at("resources").items().stream().map(AuditPolicy::resources).toList();
+        List<String> namespaces = rule.at("namespaces").texts();
+        paths.require(paths.items().isEmpty() || resources.isEmpty() && namespaces.isEmpty(),
+                "must not be combined with resources");
+        Set<AuditStage> omitted = stages(rule.at("omitStages"));
+        omitted.addAll(defaults.omittedStages);
+        ConfigNode fields = rule.at("omitManagedFields");
+        return new Rule(rule.at("users").texts(), rule.at("userGroups").texts(), rule.at("verbs").texts(), namespaces,
+                resources, paths.texts(), new Decision(oneOf(rule.at("level"), AuditLevel.values(), AuditLevel::text),
+                        omitted, fields.isSet() ? fields.flag() : defaults.omitsManagedFields));
     }
 
-    private static AuditLevel level(String text, String at) {
-        for (AuditLevel level : AuditLevel.values()) {
-            if (level.text().equals(text)) {
-                return level;
-            }
-        }
-        throw new IllegalArgumentException(
-                at + ".level: must be None, Metadata, Request or RequestResponse, not \"" + text + "\"");
+    private static Resources resources(ConfigNode given) {
+        ConfigNode.Fields fields = given.fields("group", "resources", "resourceNames");
+        Resources read = new Resources(fields.at("group").text(), fields.at("resources").texts(),
+                fields.at("resourceNames").texts());
+        fields.at("group").require(
+                read.group.isEmpty() || read.group.equals("*") || Names.dns1123Subdomain(read.group).isEmpty(),
+                "must be a group without a version: " + read.group);
+        fields.at("resourceNames").require(read.names.isEmpty() || !read.resources.isEmpty(),
+                "requires at least one resource");
+        return read;
     }
 
-    private static Set<AuditStage> stages(JsonNode names, String at) {
+    private static Set<AuditStage> stages(ConfigNode names) {
         Set<AuditStage> stages = EnumSet.noneOf(AuditStage.class);
-        for (String name : strings(names)) {
-            boolean known = false;
-            for (AuditStage stage : AuditStage.values()) {
-                if (stage.text().equals(name)) {
-                    known = true;
-                    stages.add(stage);
-                }
-            }
-            if (!known) {
-                throw new IllegalArgumentException(
-                        at + ": must be RequestReceived, ResponseStarted, ResponseComplete or Panic, not \"" + name
-                                + "\"");
-            }
-        }
+        names.items().forEach(name -> stages.add(oneOf(name, AuditStage.values(), AuditStage::text)));
         return stages;
     }
 
-    private static List<String> strings(JsonNode array) {
-        return array.valueStream().map(value -> value.asString("")).toList();
+    private static <T> T oneOf(ConfigNode given, T[] choices, Function<T, String> name) {
+        return Stream.of(choices).filter(choice -> name.apply(choice).equals(given.text())).findFirst()
+                .orElseThrow(() -> given.invalid("must be one of " + Stream.of(choices).map(name).toList() + ", not \""
+                        + given.text() + "\""));
     }
 
     /** @param user who sent it, or null when nobody knows */

@@ -18,7 +18,7 @@ import io.myriad.certificates.CertificateSubject;
  */
 public final class CertificateAuthenticator implements Authenticator {
     /** Which extra fact names the credential. */
-    static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
+    public static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
 
     private static final int MAX_REMEMBERED = 20_000;
 

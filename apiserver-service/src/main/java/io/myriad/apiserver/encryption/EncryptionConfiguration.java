@@ -1,28 +1,26 @@
 package io.myriad.apiserver.encryption;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
 import io.myriad.api.value.GoDuration;
-import io.myriad.files.TextFile;
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.config.ConfigFile;
+import io.myriad.apiserver.config.ConfigNode;
 
 /**
  * Which resources are encrypted, and with which keys: an {@code EncryptionConfiguration} of {@code apiserver.config.k8s.io/v1}.
@@ -30,7 +28,10 @@ import io.myriad.files.TextFile;
  */
 public final class EncryptionConfiguration {
     private static final String ANY = "*";
-    private static final Set<String> PROVIDERS = Set.of("aescbc", "aesgcm", "secretbox", "identity", "kms");
+    private static final List<String> TYPES = List.of("apiserver.config.k8s.io/v1 EncryptionConfiguration",
+            "v1 EncryptionConfig");
+    private static final Duration DEFAULT_KMS_TIMEOUT = Duration.ofSeconds(3);
+    private static final List<String> PROVIDERS = List.of("aescbc", "aesgcm", "secretbox", "identity", "kms");
     private static final Set<Integer> AES_KEY_BYTES = Set.of(16, 24, 32);
     private static final Set<Integer> SECRETBOX_KEY_BYTES = Set.of(32);
     /** What upstream stores beside objects, and does not let encrypt by name. */
@@ -53,35 +54,25 @@ public final class EncryptionConfiguration {
      *     shows no key
      */
     public static EncryptionConfiguration read(Path file, KmsPlugins plugins) throws IOException {
-        try {
-            return of(YamlReader.read(TextFile.readUtf8(file)), plugins);
-        } catch (StatusException | IllegalArgumentException wrong) {
-            throw new IOException(file + ": " + wrong.getMessage(), wrong);
-        }
+        return ConfigFile.read(file, document -> of(document, plugins));
     }
 
-    static EncryptionConfiguration of(ObjectNode document, KmsPlugins plugins) {
-        String kind = document.path("apiVersion").asString("") + " " + document.path("kind").asString("");
-        if (!kind.equals("apiserver.config.k8s.io/v1 EncryptionConfiguration")) {
-            throw new IllegalArgumentException(
-                    "expected an EncryptionConfiguration of apiserver.config.k8s.io/v1, found \"" + kind + "\"");
-        }
-        JsonNode entries = document.path("resources");
-        require(!entries.isEmpty(), "resources", "at least one is required");
+    /** Decodes and validates a document. No plugin is called yet. */
+    public static EncryptionConfiguration of(ConfigNode document, KmsPlugins plugins) {
         SecureRandom random = new SecureRandom();
         Map<String, List<Providers.Key>> keys = new LinkedHashMap<>();
-        Map<String, KmsCipher> plugged = new LinkedHashMap<>();
-        for (int i = 0; i < entries.size(); i++) {
-            String at = "resources[" + i + "]";
-            List<Providers.Key> own = keys(entries.get(i).path("providers"), at + ".providers", random,
-                    (kms, field) -> {
-                        KmsCipher cipher = kms(kms, field, plugins, random);
-                        String name = kms.path("name").asString("");
-                        require(plugged.putIfAbsent(name, cipher) == null, field + ".name",
-                                "duplicate provider " + name);
-                        return new Providers.Key("k8s:enc:kms:v2:" + name + ":", cipher);
-                    });
-            for (String resource : resources(entries.get(i).path("resources"), at + ".resources")) {
+        Set<String> pluginNames = new HashSet<>();
+        List<KmsCipher> plugged = new ArrayList<>();
+        for (ConfigNode item : document.document(TYPES, "resources").at("resources").requiredItems()) {
+            ConfigNode.Fields entry = item.fields("resources", "providers");
+            List<Providers.Key> own = keys(entry.at("providers"), random, given -> {
+                ConfigNode.Fields kms = given.fields("apiVersion", "name", "cachesize", "endpoint", "timeout");
+                String name = kms.at("name").uniqueText(pluginNames);
+                kms.at("name").require(!name.contains(":"), "must not contain a colon: " + name);
+                plugged.add(new KmsCipher(plugin(kms, plugins), random, System::nanoTime));
+                return new Providers.Key("k8s:enc:kms:v2:" + name + ":", plugged.getLast());
+            });
+            for (String resource : resources(entry.at("resources"))) {
                 // An earlier entry for the whole group, or for everything, stands before this one.
                 boolean masked = keys.containsKey(ANY + "." + group(resource)) && !resource.startsWith(ANY)
                         || keys.containsKey("*.*") && !resource.equals("*.*");
@@ -92,13 +83,7 @@ public final class EncryptionConfiguration {
         }
         Map<String, Providers> byResource = new LinkedHashMap<>();
         keys.forEach((resource, all) -> byResource.put(resource, new Providers(List.copyOf(all))));
-        return new EncryptionConfiguration(byResource, plugged.values());
-    }
-
-    private static void require(boolean condition, String field, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(field + ": " + problem);
-        }
+        return new EncryptionConfiguration(byResource, plugged);
     }
 
     private static String group(String resource) {
@@ -106,94 +91,106 @@ public final class EncryptionConfiguration {
         return dot < 0 ? "" : resource.substring(dot + 1);
     }
 
-    private static List<String> resources(JsonNode names, String at) {
-        require(!names.isEmpty(), at, "at least one is required");
-        List<String> resources = new ArrayList<>();
-        Set<String> groups = new HashSet<>();
-        for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i).asString("");
-            String field = at + "[" + i + "]";
+    private static Set<String> resources(ConfigNode names) {
+        Set<String> resources = new LinkedHashSet<>();
+        Map<String, Integer> groupSizes = new HashMap<>();
+        for (ConfigNode item : names.requiredItems()) {
+            // "secrets." is the resource "secrets" of the core group.
+            String name = item.text().matches("[^.*]*\\.") ? item.text().replace(".", "") : item.text();
             String group = group(name);
-            require(name.equals(name.toLowerCase(Locale.ROOT)), field, "must be lowercase: " + name);
-            require(!name.equals(ANY), field, "use *.* for all resources or *. for the core group");
-            require(!NO_RESOURCES.contains(name), field, "cannot be encrypted, it is not stored: " + name);
-            require(!group.equals("events.k8s.io"), field, "events are stored in the core group; use events");
-            require(!group.equals("extensions"), field, "group extensions was removed, use the resource's new group");
-            require(!group.equals(ANY) || name.equals("*.*"), field,
+            item.require(name.equals(name.toLowerCase(Locale.ROOT)), "must be lowercase: " + name);
+            item.require(!name.equals(ANY), "use *.* for all resources or *. for the core group");
+            item.require(!NO_RESOURCES.contains(name), "cannot be encrypted, it is not stored: " + name);
+            item.require(!group.equals("events.k8s.io"), "events are stored in the core group; use events");
+            item.require(!group.equals("extensions"), "group extensions was removed, use the resource's new group");
+            item.require(!group.equals(ANY) || name.equals("*.*"),
                     "wildcard group requires a wildcard resource: " + name);
-            require(!resources.contains(name), at, "duplicate resource " + name);
-            resources.add(name);
-            groups.add(group);
+            item.require(resources.add(name), "duplicate resource " + name);
+            groupSizes.merge(group, 1, Integer::sum);
         }
         for (String name : resources) {
-            boolean alone = name.equals("*.*")
-                    ? resources.size() == 1
-                    : !name.startsWith("*.")
-                            || resources.stream().filter(other -> group(other).equals(group(name))).count() == 1;
-            require(alone, at, name + " overlaps with other entries");
+            int covered = name.equals("*.*") ? resources.size() : groupSizes.getOrDefault(group(name), 1);
+            names.require(!name.startsWith("*.") || covered == 1, name + " overlaps with other entries");
         }
         return resources;
     }
 
-    private static List<Providers.Key> keys(JsonNode providers, String at, SecureRandom random,
-            BiFunction<JsonNode, String, Providers.Key> kms) {
-        require(!providers.isEmpty(), at, "at least one is required");
+    private static List<Providers.Key> keys(ConfigNode providers, SecureRandom random,
+            Function<ConfigNode, Providers.Key> kms) {
         List<Providers.Key> keys = new ArrayList<>();
-        for (int i = 0; i < providers.size(); i++) {
-            JsonNode provider = providers.get(i);
-            String field = at + "[" + i + "]";
-            List<String> kinds = PROVIDERS.stream().filter(provider::has).toList();
-            require(kinds.size() == 1, field, "must set exactly one of aescbc, aesgcm, secretbox, kms and identity");
+        for (ConfigNode item : providers.requiredItems()) {
+            ConfigNode.Fields provider = item.fields(PROVIDERS.toArray(String[]::new));
+            List<String> kinds = PROVIDERS.stream().filter(kind -> provider.at(kind).isSet()).toList();
+            item.require(kinds.size() == 1, "must set exactly one of aescbc, aesgcm, secretbox, kms and identity: {}");
             String kind = kinds.getFirst();
-            JsonNode own = provider.path(kind).path("keys");
-            String below = field + "." + kind + ".keys";
+            ConfigNode given = provider.at(kind);
             switch (kind) {
-                case "aescbc" -> add(keys, own, below, kind, AES_KEY_BYTES, key -> new AesCbc(key, random));
-                case "aesgcm" -> add(keys, own, below, kind, AES_KEY_BYTES, key -> new AesGcm(key, random));
-                case "secretbox" -> add(keys, own, below, kind, SECRETBOX_KEY_BYTES, key -> new Secretbox(key, random));
-                case "identity" -> keys.add(new Providers.Key("", null));
-                default -> keys.add(kms.apply(provider.path("kms"), field + ".kms"));
+                case "aescbc" -> add(keys, given, kind, AES_KEY_BYTES, key -> new AesCbc(key, random));
+                case "aesgcm" -> add(keys, given, kind, AES_KEY_BYTES, key -> new AesGcm(key, random));
+                case "secretbox" -> add(keys, given, kind, SECRETBOX_KEY_BYTES, key -> new Secretbox(key, random));
+                case "identity" -> {
+                    given.fields();
+                    keys.add(new Providers.Key("", null));
+                }
+                default -> keys.add(kms.apply(given));
             }
         }
         return keys;
     }
 
-    private static KmsCipher kms(JsonNode given, String at, KmsPlugins plugins, SecureRandom random) {
-        String name = given.path("name").asString("");
-        require(!name.isEmpty() && !name.contains(":"), at + ".name",
-                "is required and must not contain a colon: " + name);
-        require(given.path("apiVersion").asString("v1").equals("v2"), at + ".apiVersion",
+    private static KmsPlugin plugin(ConfigNode.Fields kms, KmsPlugins plugins) {
+        kms.at("apiVersion").require(kms.at("apiVersion").text().equals("v2"),
                 "must be v2, v1 is deprecated and not supported");
-        require(!given.has("cachesize"), at + ".cachesize", "is only allowed with v1");
-        URI endpoint = URI.create(given.path("endpoint").asString(""));
-        String socket = endpoint.getPath();
-        require("unix".equals(endpoint.getScheme()) && socket != null && !socket.isEmpty() && !socket.startsWith("/@"),
-                at + ".endpoint", "must be a unix socket URL such as unix:///run/kms.sock: " + endpoint);
-        long nanos = GoDuration.parse(given.path("timeout").asString("3s"));
-        require(nanos > 0, at + ".timeout", "must be positive");
-        return new KmsCipher(plugins.at(Path.of(socket), Duration.ofNanos(nanos)), random, System::nanoTime);
+        kms.at("cachesize").require(!kms.at("cachesize").isSet(), "is only allowed with v1");
+        ConfigNode endpoint = kms.at("endpoint");
+        Url url = Url.parse(endpoint.requiredText());
+        String socket = url == null || !url.scheme().equals("unix") ? null : Url.unescape(url.path(), false);
+        if (socket == null || socket.isEmpty()) {
+            throw endpoint.invalid("must be a socket such as unix:///run/kms.sock or unix:///@kms: " + endpoint.text());
+        }
+        Duration timeout = kms.at("timeout").isSet() ? timeout(kms.at("timeout")) : DEFAULT_KMS_TIMEOUT;
+        try {
+            return plugins.at(socket.startsWith("/@") ? socket.substring(1) : socket, timeout);
+        } catch (IllegalArgumentException unusable) {
+            throw endpoint.invalid(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private static Duration timeout(ConfigNode given) {
+        String text = given.text();
+        long nanos;
+        try {
+            nanos = GoDuration.parse(text);
+        } catch (IllegalArgumentException malformed) {
+            throw given.invalid("must be a duration such as 3s");
+        }
+        given.require(nanos > 0, "must be positive");
+        return Duration.ofNanos(nanos);
     }
 
     private interface Maker {
         ValueCipher make(byte[] key);
     }
 
-    private static void add(List<Providers.Key> keys, JsonNode given, String at, String kind, Set<Integer> lengths,
+    private static void add(List<Providers.Key> keys, ConfigNode provider, String kind, Set<Integer> lengths,
             Maker maker) {
-        require(!given.isEmpty(), at, "at least one is required");
-        for (int i = 0; i < given.size(); i++) {
-            String name = given.get(i).path("name").asString("");
-            String field = at + "[" + i + "]";
-            require(!name.isEmpty(), field + ".name", "is required");
-            byte[] key;
-            try {
-                key = Base64.getDecoder().decode(given.get(i).path("secret").asString(""));
-            } catch (IllegalArgumentException wrong) {
-                throw new IllegalArgumentException(field + ".secret: must be base64");
-            }
-            require(lengths.contains(key.length), field + ".secret",
+        for (ConfigNode item : provider.fields("keys").at("keys").requiredItems()) {
+            ConfigNode.Fields given = item.fields("name", "secret");
+            String name = given.at("name").requiredText();
+            byte[] key = base64(given.at("secret"));
+            given.at("secret").require(lengths.contains(key.length),
                     "is " + key.length + " bytes long, must be one of " + lengths.stream().sorted().toList());
             keys.add(new Providers.Key("k8s:enc:" + kind + ":v1:" + name + ":", maker.make(key)));
+        }
+    }
+
+    /** Line ends are skipped, as a YAML block scalar has one. */
+    private static byte[] base64(ConfigNode secret) {
+        String text = secret.requiredText().replace("\r", "").replace("\n", "");
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException malformed) {
+            throw secret.invalid("must be base64");
         }
     }
 

@@ -2,7 +2,6 @@ package io.myriad.apiserver.encryption;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.UUID;
@@ -49,7 +48,7 @@ final class KmsPlugin {
     private static final int DECRYPT_KEY_ID = 3;
     private static final int DECRYPT_ANNOTATIONS = 4;
 
-    private final Path socket;
+    private final String socket;
     private final Channel channel;
     private final Duration timeout;
 
@@ -63,7 +62,7 @@ final class KmsPlugin {
     record WrappedKey(ByteString encrypted, ByteString keyId, UnknownFieldSet.Field annotations) {}
 
     /** @param socket where it listens, for messages */
-    KmsPlugin(Path socket, Channel channel, Duration timeout) {
+    KmsPlugin(String socket, Channel channel, Duration timeout) {
         this.socket = socket;
         this.channel = channel;
         this.timeout = timeout;

@@ -1,46 +1,37 @@
 package io.myriad.apiserver.oidc;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
 import io.myriad.apiserver.authentication.AnonymousAccess;
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.cel.AdmissionExpression;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.apiserver.config.ConfigFile;
+import io.myriad.apiserver.config.ConfigNode;
 import io.myriad.files.TextFile;
 
 /**
- * An {@code AuthenticationConfiguration} of {@code apiserver.config.k8s.io}: issuers whose tokens are accepted, and whether requests
- * may be anonymous.
- *
- * @param authenticators one for each issuer
- * @param anonymous which requests may be anonymous, or null where nothing is said
+ * An {@code AuthenticationConfiguration} of {@code apiserver.config.k8s.io}: the issuers whose tokens are accepted, and
+ * which requests may be anonymous. Thread-safe.
  */
-public record AuthenticationConfiguration(List<Authenticator> authenticators, @Nullable AnonymousAccess anonymous)
-        implements
-            Authenticator {
-    private static final Set<String> VERSIONS = Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1",
-            "apiserver.config.k8s.io/v1alpha1");
-    private static final String WELL_KNOWN = "/.well-known/openid-configuration";
-    /** Those with a public key. */
+public final class AuthenticationConfiguration implements Authenticator {
+    private static final List<String> TYPES = List.of("apiserver.config.k8s.io/v1 AuthenticationConfiguration",
+            "apiserver.config.k8s.io/v1beta1 AuthenticationConfiguration",
+            "apiserver.config.k8s.io/v1alpha1 AuthenticationConfiguration");
+    private static final int MAX_ISSUERS = 64;
+    /** The algorithms with public keys that kube-apiserver accepts. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512, JWSAlgorithm.PS256,
             JWSAlgorithm.PS384, JWSAlgorithm.PS512);
@@ -54,171 +45,106 @@ public record AuthenticationConfiguration(List<Authenticator> authenticators, @N
             String usernamePrefix, String groupsClaim, String groupsPrefix, Map<String, String> requiredClaims,
             List<String> algorithms) {}
 
+    private final Map<String, JwtAuthenticator> byIssuer;
+    private final @Nullable AnonymousAccess anonymous;
+
+    private AuthenticationConfiguration(Map<String, JwtAuthenticator> byIssuer, @Nullable AnonymousAccess anonymous) {
+        this.byIssuer = Map.copyOf(byIssuer);
+        this.anonymous = anonymous;
+    }
+
     /**
-     * Reads a file.
+     * Reads a file. No issuer is contacted yet.
      *
-     * @throws IOException when it cannot be read, or says what makes no sense; the message names the file and the field
+     * @param reserved the issuers of service account tokens, which no entry may have
+     * @throws IOException when it cannot be read or is invalid; the message names the file and the field
      */
-    public static AuthenticationConfiguration read(Path file, InstantSource clock) throws IOException {
-        try {
-            return of(YamlReader.read(TextFile.readUtf8(file)), clock, System::nanoTime);
-        } catch (StatusException | IllegalArgumentException wrong) {
-            throw new IOException(file + ": " + wrong.getMessage(), wrong);
+    public static AuthenticationConfiguration read(Path file, List<String> reserved, InstantSource clock)
+            throws IOException {
+        return ConfigFile.read(file, document -> of(document, reserved, clock));
+    }
+
+    /** Decodes and validates a document. */
+    public static AuthenticationConfiguration of(ConfigNode document, List<String> reserved, InstantSource clock) {
+        ConfigNode.Fields root = document.document(TYPES, "jwt", "anonymous");
+        List<ConfigNode> entries = root.at("jwt").items();
+        root.at("jwt").require(entries.size() <= MAX_ISSUERS, "must have at most " + MAX_ISSUERS + " items");
+        JwtSettingsReader reader = new JwtSettingsReader(reserved, ALGORITHMS);
+        Map<String, JwtAuthenticator> byIssuer = new HashMap<>();
+        for (ConfigNode entry : entries) {
+            JwtSettings settings = reader.read(entry);
+            byIssuer.put(settings.issuer().url(), new JwtAuthenticator(settings, clock));
         }
+        return new AuthenticationConfiguration(byIssuer,
+                root.at("anonymous").isSet() ? anonymous(root.at("anonymous")) : null);
     }
 
-    /** The authenticator that flags describe. */
-    public static Authenticator of(Flags flags, InstantSource clock) throws IOException {
-        require(flags.issuer.startsWith("https://"), "--oidc-issuer-url", "must be an https URL: " + flags.issuer);
-        require(!flags.clientId.isEmpty(), "--oidc-issuer-url", "requires --oidc-client-id");
-        Set<JWSAlgorithm> algorithms = new HashSet<>();
-        for (String name : flags.algorithms) {
-            JWSAlgorithm algorithm = JWSAlgorithm.parse(name);
-            require(ALGORITHMS.contains(algorithm), "--oidc-signing-algs", "unsupported algorithm " + name);
-            algorithms.add(algorithm);
-        }
-        String prefix = flags.usernamePrefix.equals("-")
-                ? ""
-                : flags.usernamePrefix.isEmpty() && !flags.usernameClaim.equals("email")
-                        ? flags.issuer + "#"
-                        : flags.usernamePrefix;
-        String authorities = flags.authorities == null ? "" : TextFile.readAscii(flags.authorities);
-        return new JwtAuthenticator(
-                new JwtAuthenticator.Settings(flags.issuer, List.of(flags.clientId), algorithms, flags.requiredClaims,
-                        List.of(), new ClaimMapping(flags.usernameClaim, prefix, null),
-                        new ClaimMapping(flags.groupsClaim, flags.groupsPrefix, null), ClaimMapping.NONE, Map.of(),
-                        List.of()),
-                new IssuerKeys(flags.issuer, discovery(flags.issuer), authorities, System::nanoTime), clock);
-    }
-
-    private static URI discovery(String issuer) {
-        return URI.create((issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer) + WELL_KNOWN);
-    }
-
-    private static void require(boolean condition, String field, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(field + ": " + problem);
-        }
-    }
-
-    static AuthenticationConfiguration of(ObjectNode document, InstantSource clock, LongSupplier nanoTime) {
-        require(VERSIONS.contains(document.path("apiVersion").asString(""))
-                && document.path("kind").asString("").equals("AuthenticationConfiguration"), "kind",
-                "expected an AuthenticationConfiguration of apiserver.config.k8s.io/v1");
-        List<Authenticator> authenticators = new ArrayList<>();
-        Set<String> issuers = new HashSet<>();
-        for (JsonNode jwt : document.path("jwt")) {
-            String at = "jwt[" + authenticators.size() + "]";
-            String issuer = jwt.path("issuer").path("url").asString("");
-            require(issuers.add(issuer), at + ".issuer.url", "duplicate issuer " + issuer);
-            authenticators.add(authenticator(jwt, at, clock, nanoTime));
-        }
-        JsonNode anonymous = document.path("anonymous");
-        return new AuthenticationConfiguration(List.copyOf(authenticators),
-                anonymous.isObject() ? anonymous(anonymous) : null);
-    }
-
-    private static AnonymousAccess anonymous(JsonNode given) {
-        boolean enabled = given.path("enabled").asBoolean(false);
+    private static AnonymousAccess anonymous(ConfigNode given) {
+        ConfigNode.Fields anonymous = given.fields("enabled", "conditions");
         Set<String> paths = new HashSet<>();
-        for (JsonNode condition : given.path("conditions")) {
-            paths.add(condition.path("path").asString(""));
+        for (ConfigNode condition : anonymous.at("conditions").items()) {
+            paths.add(condition.fields("path").at("path").text());
         }
-        require(enabled || paths.isEmpty(), "anonymous.conditions", "require enabled: true");
+        boolean enabled = anonymous.at("enabled").flag();
+        anonymous.at("conditions").require(enabled || paths.isEmpty(), "require enabled: true");
         return new AnonymousAccess(enabled, paths);
     }
 
-    /** The user whom one of the issuers vouches for, or null. */
+    /**
+     * The configuration that flags describe. It is validated as the equivalent file.
+     *
+     * @throws IllegalArgumentException when the flags are invalid
+     */
+    public static AuthenticationConfiguration of(Flags flags, List<String> reserved, InstantSource clock)
+            throws IOException {
+        if (flags.clientId.isEmpty()) {
+            throw new IllegalArgumentException("--oidc-issuer-url: requires --oidc-client-id");
+        }
+        Set<JWSAlgorithm> algorithms = new HashSet<>();
+        for (String name : flags.algorithms.isEmpty() ? List.of("RS256") : flags.algorithms) {
+            if (!ALGORITHMS.contains(JWSAlgorithm.parse(name))) {
+                throw new IllegalArgumentException("--oidc-signing-algs: unsupported algorithm " + name);
+            }
+            algorithms.add(JWSAlgorithm.parse(name));
+        }
+        try {
+            JwtSettings settings = new JwtSettingsReader(reserved, algorithms).read(ConfigNode.of(entry(flags)));
+            return new AuthenticationConfiguration(Map.of(flags.issuer, new JwtAuthenticator(settings, clock)), null);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    "--oidc-issuer-url and the other --oidc-* flags: " + invalid.getMessage(),
+                    invalid);
+        }
+    }
+
+    private static ObjectNode entry(Flags flags) throws IOException {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.putObject("issuer").put("url", flags.issuer)
+                .put("certificateAuthority", flags.authorities == null ? "" : TextFile.readAscii(flags.authorities))
+                .putArray("audiences").add(flags.clientId);
+        String prefix = flags.usernamePrefix.isEmpty() && !flags.usernameClaim.equals("email")
+                ? flags.issuer + "#"
+                : flags.usernamePrefix;
+        ObjectNode mappings = entry.putObject("claimMappings");
+        mappings.putObject("username").put("claim", flags.usernameClaim).put("prefix",
+                prefix.equals("-") ? "" : prefix);
+        mappings.putObject("groups").put("claim", flags.groupsClaim).put("prefix", flags.groupsPrefix);
+        ArrayNode rules = entry.putArray("claimValidationRules");
+        flags.requiredClaims
+                .forEach((claim, value) -> rules.addObject().put("claim", claim).put("requiredValue", value));
+        return entry;
+    }
+
+    /** Which requests may be anonymous; null if the configuration does not say. */
+    public @Nullable AnonymousAccess anonymous() {
+        return anonymous;
+    }
+
     @Override
     public @Nullable User authenticate(Credentials credentials) {
-        for (Authenticator issuer : authenticators) {
-            User user = issuer.authenticate(credentials);
-            if (user != null) {
-                return user;
-            }
-        }
-        return null;
-    }
-
-    private static Authenticator authenticator(JsonNode jwt, String at, InstantSource clock, LongSupplier nanoTime) {
-        JsonNode issuer = jwt.path("issuer");
-        String url = issuer.path("url").asString("");
-        require(url.startsWith("https://"), at + ".issuer.url", "must be an https URL: " + url);
-        String other = issuer.path("discoveryURL").asString("");
-        require(other.isEmpty() || other.startsWith("https://") && !other.equals(url), at + ".issuer.discoveryURL",
-                "must be an https URL other than the issuer URL: " + other);
-        List<String> audiences = issuer.path("audiences").valueStream().map(one -> one.asString("")).toList();
-        require(!audiences.isEmpty() && !audiences.contains(""), at + ".issuer.audiences", "at least one is required");
-        String policy = issuer.path("audienceMatchPolicy").asString("");
-        require(policy.isEmpty() ? audiences.size() == 1 : policy.equals("MatchAny"),
-                at + ".issuer.audienceMatchPolicy",
-                "must be MatchAny if there are several audiences");
-        Map<String, String> required = new LinkedHashMap<>();
-        List<JwtAuthenticator.Rule> claimRules = new ArrayList<>();
-        for (JsonNode rule : jwt.path("claimValidationRules")) {
-            String field = at + ".claimValidationRules[" + (required.size() + claimRules.size()) + "]";
-            String claim = rule.path("claim").asString("");
-            require(claim.isEmpty() == rule.has("expression"), field, "requires either a claim or an expression");
-            if (claim.isEmpty()) {
-                claimRules.add(rule(rule, "claims", field));
-            } else {
-                required.put(claim, rule.path("requiredValue").asString(""));
-            }
-        }
-        List<JwtAuthenticator.Rule> userRules = new ArrayList<>();
-        for (JsonNode rule : jwt.path("userValidationRules")) {
-            userRules.add(rule(rule, "user", at + ".userValidationRules[" + userRules.size() + "]"));
-        }
-        JsonNode mappings = jwt.path("claimMappings");
-        String below = at + ".claimMappings.";
-        ClaimMapping username = mapping(mappings.path("username"), below + "username", true);
-        require(username != ClaimMapping.NONE, below + "username", "claim or expression is required");
-        Map<String, ClaimMapping> extra = new LinkedHashMap<>();
-        for (JsonNode one : mappings.path("extra")) {
-            String field = below + "extra[" + extra.size() + "]";
-            String key = one.path("key").asString("");
-            require(key.indexOf('/') > 0 && key.equals(key.toLowerCase(java.util.Locale.ROOT)), field + ".key",
-                    "must be a lowercase domain-prefixed path: " + key);
-            require(!extra.containsKey(key), field + ".key", "duplicate key: " + key);
-            extra.put(key, new ClaimMapping("", "",
-                    expression(one.path("valueExpression").asString(""), "claims", false, field + ".valueExpression")));
-        }
-        return new JwtAuthenticator(
-                new JwtAuthenticator.Settings(url, audiences, ALGORITHMS, required, claimRules, username,
-                        mapping(mappings.path("groups"), below + "groups", true),
-                        mapping(mappings.path("uid"), below + "uid", false), extra, userRules),
-                new IssuerKeys(url, other.isEmpty() ? discovery(url) : URI.create(other),
-                        issuer.path("certificateAuthority").asString(""), nanoTime),
-                clock);
-    }
-
-    private static ClaimMapping mapping(JsonNode given, String at, boolean prefixed) {
-        String claim = given.path("claim").asString("");
-        String expression = given.path("expression").asString("");
-        require(claim.isEmpty() || expression.isEmpty(), at, "claim and expression are mutually exclusive");
-        if (!expression.isEmpty()) {
-            require(!given.has("prefix"), at + ".prefix", "is only allowed with a claim");
-            return new ClaimMapping("", "", expression(expression, "claims", false, at + ".expression"));
-        }
-        if (claim.isEmpty()) {
-            return ClaimMapping.NONE;
-        }
-        require(!prefixed || given.has("prefix"), at + ".prefix", "is required with a claim, and may be empty");
-        return new ClaimMapping(claim, given.path("prefix").asString(""), null);
-    }
-
-    private static JwtAuthenticator.Rule rule(JsonNode rule, String variable, String at) {
-        String text = rule.path("expression").asString("");
-        AdmissionExpression expression = expression(text, variable, true, at + ".expression");
-        String message = rule.path("message").asString("");
-        return new JwtAuthenticator.Rule(expression, message.isEmpty() ? "validation rule failed: " + text : message);
-    }
-
-    private static AdmissionExpression expression(String text, String variable, boolean condition, String at) {
-        require(!text.isEmpty(), at, "is required");
-        AdmissionExpression expression = ExpressionScope.of(variable).compile(text,
-                condition ? ExpressionResult.CONDITION : ExpressionResult.ANY);
-        require(expression.error().isEmpty(), at, expression.error());
-        return expression;
+        String bearer = credentials.bearerToken();
+        IdToken token = bearer == null || byIssuer.isEmpty() ? null : IdToken.parse(bearer);
+        JwtAuthenticator issuer = token == null ? null : byIssuer.get(token.issuer());
+        return token == null || issuer == null ? null : issuer.authenticate(token);
     }
 }

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import dev.cel.common.values.NullValue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.cel.AdmissionExpression;
+import io.myriad.cel.ClaimValues;
 
 /**
  * Maps a claim with an optional prefix, or a CEL expression, to an attribute of the user.
@@ -17,50 +19,49 @@ import io.myriad.cel.AdmissionExpression;
  * @param expression over {@code claims}, or null
  */
 record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression expression) {
-    /** Makes nothing. */
+    /** Maps nothing. */
     static final ClaimMapping NONE = new ClaimMapping("", "", null);
 
-    /** The values; none when the claim is missing. */
-    List<String> values(JsonNode claims) {
-        if (expression != null) {
-            return texts(expression.evaluate(Map.of("claims", AdmissionExpression.value(claims))));
+    /** A single string. A claim has to be present. */
+    String value(JsonNode claims) throws InvalidTokenException {
+        if (expression == null) {
+            return claim.isEmpty() ? "" : prefix + Claims.required(claims, claim);
         }
-        JsonNode value = claims.path(claim);
-        if (claim.isEmpty() || value.isMissingNode() || value.isNull()) {
-            return List.of();
+        return text(evaluate(expression, "claims", ClaimValues.of(claims)));
+    }
+
+    /** A string or a list of strings; none for a missing claim. Empty strings of an expression are left out. */
+    List<String> values(JsonNode claims) throws InvalidTokenException {
+        if (expression == null) {
+            return claim.isEmpty()
+                    ? List.of()
+                    : Claims.texts(claims.path(claim), claim).stream().map(value -> prefix + value).toList();
         }
+        Object result = evaluate(expression, "claims", ClaimValues.of(claims));
         List<String> values = new ArrayList<>();
-        for (JsonNode one : value.isArray() ? value : List.of(value)) {
-            if (!one.isString()) {
-                throw new IllegalStateException("claim " + claim + " is neither a string nor a list of strings");
+        if (!(result instanceof NullValue) && !(result instanceof com.google.protobuf.NullValue)) {
+            for (Object one : result instanceof List<?> list ? list : List.of(result)) {
+                values.add(text(one));
             }
-            values.add(prefix + one.asString());
         }
+        values.removeIf(String::isEmpty);
         return values;
     }
 
-    /** The only value, or empty. */
-    String value(JsonNode claims) {
-        List<String> values = values(claims);
-        if (values.size() > 1) {
-            throw new IllegalStateException("expected a single value, got a list");
+    private static String text(Object result) throws InvalidTokenException {
+        if (result instanceof String text) {
+            return text;
         }
-        return values.isEmpty() ? "" : values.getFirst();
+        throw new InvalidTokenException("an expression returned a value that is not a string");
     }
 
-    /** What an expression comes to: a text, a list of texts, or null for none; empty texts count as none. */
-    static List<String> texts(@Nullable Object result) {
-        List<String> texts = new ArrayList<>();
-        for (Object one : result instanceof Iterable<?> all ? all : java.util.Collections.singletonList(result)) {
-            if (one instanceof String text) {
-                if (!text.isEmpty()) {
-                    texts.add(text);
-                }
-            } else if (one != null && !(one instanceof dev.cel.common.values.NullValue)
-                    && !(one instanceof com.google.protobuf.NullValue)) {
-                throw new IllegalStateException("expression must evaluate to a string or a list of strings");
-            }
+    /** Evaluates an expression over one variable. */
+    static Object evaluate(AdmissionExpression expression, String variable, Object value)
+            throws InvalidTokenException {
+        try {
+            return expression.evaluate(Map.of(variable, value));
+        } catch (IllegalStateException failure) {
+            throw new InvalidTokenException("failed to evaluate an expression: " + failure.getMessage());
         }
-        return texts;
     }
 }

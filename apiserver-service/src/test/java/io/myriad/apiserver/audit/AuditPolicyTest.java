@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
+import io.myriad.apiserver.config.ConfigNode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,7 +46,7 @@ class AuditPolicyTest {
         for (String rule : rules) {
             text.append("- {").append(rule).append("}\n");
         }
-        return AuditPolicy.of(YamlReader.read(text.toString().getBytes(UTF_8)));
+        return AuditPolicy.of(ConfigNode.of(YamlReader.read(text.toString().getBytes(UTF_8))));
     }
 
     private static Attributes request(String name) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.config.ConfigNode;
 import io.myriad.apiserver.storage.KeyValueStore.Removal;
 import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
@@ -36,11 +37,11 @@ class EncryptedStoreTest {
     }
 
     private static EncryptionConfiguration configuration(String resources, String... providers) {
-        return EncryptionConfiguration.of(YamlReader.read(bytes("""
+        return EncryptionConfiguration.of(ConfigNode.of(YamlReader.read(bytes("""
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
                 resources: [{resources: [%s], providers: [{%s}]}]
-                """.formatted(resources, String.join("}, {", providers)))), PLUGINS);
+                """.formatted(resources, String.join("}, {", providers))))), PLUGINS);
     }
 
     private static EncryptionConfiguration providers(String... providers) {
@@ -135,7 +136,7 @@ class EncryptedStoreTest {
             "aescbc: {keys: [{name: k, secret: '###'}]}", "identity: {}, aescbc: {keys: []}", "other: {}"})
     void providersThatMakeNoSenseAreRefusedWithoutTheirKeys(String provider) {
         assertThatThrownBy(() -> providers(provider)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("resources[0].providers[0]").hasMessageNotContaining("c2hvcnQ");
+                .hasMessageContaining("resources[0].providers[0]").hasMessageNotContaining("c2hvcnQ");
     }
 
     /** The example that NaCl's own tests have. */

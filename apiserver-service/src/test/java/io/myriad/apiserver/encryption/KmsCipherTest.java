@@ -3,6 +3,7 @@ package io.myriad.apiserver.encryption;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -23,13 +25,21 @@ import io.grpc.protobuf.lite.ProtoLiteUtils;
 import io.grpc.stub.ServerCalls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.api.codec.YamlReader;
+import io.myriad.apiserver.config.ConfigNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,20 +70,23 @@ class KmsCipherTest {
         socket = directory.resolve("kms.sock");
         server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioServerDomainSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops)
-                .addService(ServerServiceDefinition.builder("v2.KeyManagementService")
-                        .addMethod(method("Status"), call("Status", request -> answer("v2", health, keyId)))
-                        .addMethod(method("Encrypt"), call("Encrypt", request -> KmsPlugin.fields()
-                                .mergeField(1, KmsPlugin.field(veiled(KmsPlugin.first(request, 1))))
-                                .mergeField(2, KmsPlugin.field(ByteString.copyFromUtf8(keyId)))
-                                .mergeField(3, KmsPlugin.field(answer("note.example.com", "n").toByteString()))
-                                .build()))
-                        .addMethod(method("Decrypt"), call("Decrypt", request -> {
-                            assertThat(KmsPlugin.first(request, 4)).isEqualTo(answer("note.example.com", "n")
-                                    .toByteString());
-                            return KmsPlugin.fields()
-                                    .mergeField(1, KmsPlugin.field(veiled(KmsPlugin.first(request, 1)))).build();
-                        })).build())
-                .build().start();
+                .addService(service()).build().start();
+    }
+
+    private ServerServiceDefinition service() {
+        return ServerServiceDefinition.builder("v2.KeyManagementService")
+                .addMethod(method("Status"), call("Status", request -> answer("v2", health, keyId)))
+                .addMethod(method("Encrypt"), call("Encrypt", request -> KmsPlugin.fields()
+                        .mergeField(1, KmsPlugin.field(veiled(KmsPlugin.first(request, 1))))
+                        .mergeField(2, KmsPlugin.field(ByteString.copyFromUtf8(keyId)))
+                        .mergeField(3, KmsPlugin.field(answer("note.example.com", "n").toByteString()))
+                        .build()))
+                .addMethod(method("Decrypt"), call("Decrypt", request -> {
+                    assertThat(KmsPlugin.first(request, 4)).isEqualTo(answer("note.example.com", "n")
+                            .toByteString());
+                    return KmsPlugin.fields()
+                            .mergeField(1, KmsPlugin.field(veiled(KmsPlugin.first(request, 1)))).build();
+                })).build();
     }
 
     @AfterEach
@@ -116,7 +129,7 @@ class KmsCipherTest {
     }
 
     private KmsCipher cipher() {
-        return new KmsCipher(plugins.at(socket, Duration.ofSeconds(20)), new SecureRandom(), () -> nanos);
+        return new KmsCipher(plugins.at(socket.toString(), Duration.ofSeconds(20)), new SecureRandom(), () -> nanos);
     }
 
     @Test
@@ -129,6 +142,31 @@ class KmsCipherTest {
         assertThat(other.decrypt(stored, 0, PLACE)).asString(StandardCharsets.UTF_8).isEqualTo("hidden");
         assertThat(asked).contains("Decrypt");
         assertThatThrownBy(() -> other.decrypt(stored, 0, new byte[]{1})).isInstanceOf(GeneralSecurityException.class);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPluginMayListenOnAnAbstractSocket() throws Exception {
+        String name = "kms-" + UUID.randomUUID();
+        EventLoopGroup epoll = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+        Server plugin = NettyServerBuilder.forAddress(new DomainSocketAddress("\0" + name))
+                .channelType(EpollServerDomainSocketChannel.class).bossEventLoopGroup(epoll).workerEventLoopGroup(epoll)
+                .addService(service()).build().start();
+        try {
+            EncryptionConfiguration configuration = EncryptionConfiguration.of(ConfigNode.of(YamlReader.read("""
+                    {apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [
+                     {resources: [secrets], providers: [{kms: {apiVersion: v2, name: k, timeout: 20s,
+                      endpoint: "unix:///@%s"}}]}]}""".formatted(name).getBytes(StandardCharsets.UTF_8))), plugins);
+
+            assertThat(configuration.of("secrets").write(new byte[1], "place")).asString(StandardCharsets.ISO_8859_1)
+                    .startsWith("k8s:enc:kms:v2:k:");
+            // The name has no padding, as with plugins written in Go.
+            assertThat(Files.readAllLines(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1))
+                    .anyMatch(line -> line.endsWith(" @" + name));
+        } finally {
+            plugin.shutdownNow();
+            epoll.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
     }
 
     @Test

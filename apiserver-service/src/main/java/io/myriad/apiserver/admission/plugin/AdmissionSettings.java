@@ -3,19 +3,20 @@ package io.myriad.apiserver.admission.plugin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
-import io.myriad.files.TextFile;
+import io.myriad.apiserver.config.ConfigFile;
+import io.myriad.apiserver.config.ConfigNode;
 
 /**
- * What {@code --admission-control-config-file} tells the plugins: an {@code AdmissionConfiguration}. As upstream does, what it says
- * to plugins that do not run is not read.
+ * The settings of plugins in {@code --admission-control-config-file}, an {@code AdmissionConfiguration}. As in
+ * kube-apiserver, the first entry for a plugin counts, and entries for other plugins than those below are not read.
  *
  * @param podSecurity of PodSecurity
  * @param limited of ResourceQuota
@@ -27,76 +28,74 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
     public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE,
             Map.of());
 
-    /** The kind of the configuration of each plugin that follows webhooks or policies. */
-    private static final Map<String, String> FOLLOWING = Map.of("MutatingAdmissionWebhook",
-            "WebhookAdmissionConfiguration", "ValidatingAdmissionWebhook", "WebhookAdmissionConfiguration",
-            "MutatingAdmissionPolicy", "MutatingAdmissionPolicyConfiguration", "ValidatingAdmissionPolicy",
-            "ValidatingAdmissionPolicyConfiguration");
+    private static final Logger log = LoggerFactory.getLogger(AdmissionSettings.class);
+    private static final String VERSION = "apiserver.config.k8s.io/v1 ";
+    private static final List<String> TYPES = List.of(VERSION + "AdmissionConfiguration",
+            "apiserver.config.k8s.io/v1alpha1 AdmissionConfiguration",
+            "apiserver.k8s.io/v1alpha1 AdmissionConfiguration");
+    private static final Set<String> WEBHOOKS = Set.of("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook");
+    private static final Set<String> POLICIES = Set.of("MutatingAdmissionPolicy", "ValidatingAdmissionPolicy");
 
     /**
      * Reads a file, and those that it names.
      *
-     * @throws IOException when one cannot be read, or says what makes no sense; the message names file and field
+     * @throws IOException when one cannot be read or is invalid; the message names the file and the field
      */
     public static AdmissionSettings read(Path file) throws IOException {
-        ObjectNode document = document(file);
-        return in(file, () -> {
-            require(document, "AdmissionConfiguration", "apiserver.config.k8s.io/v1",
-                    "apiserver.config.k8s.io/v1alpha1");
-            Map<String, ObjectNode> plugins = new HashMap<>();
-            for (JsonNode plugin : document.path("plugins")) {
-                String name = plugin.path("name").asString("");
-                String path = plugin.path("path").asString("");
-                if (plugin.path("configuration") instanceof ObjectNode inline) {
-                    plugins.putIfAbsent(name, inline);
-                } else if (!path.isEmpty()) {
-                    plugins.putIfAbsent(name, document(file.toAbsolutePath().resolveSibling(path)));
-                }
+        return ConfigFile.read(file, document -> of(document, file));
+    }
+
+    /**
+     * Decodes and validates a document.
+     *
+     * @param file the document's file, which the paths in it are relative to
+     */
+    public static AdmissionSettings of(ConfigNode document, Path file) throws IOException {
+        Map<String, ConfigNode.Fields> plugins = new HashMap<>();
+        for (ConfigNode item : document.document(TYPES, "plugins").at("plugins").items()) {
+            ConfigNode.Fields plugin = item.fields("name", "path", "configuration");
+            plugins.putIfAbsent(plugin.at("name").text(), plugin);
+        }
+        PodSecuritySettings pods = PodSecuritySettings.NONE;
+        LimitedResources limited = LimitedResources.NONE;
+        Map<String, Path> manifests = new HashMap<>();
+        for (Map.Entry<String, ConfigNode.Fields> entry : plugins.entrySet()) {
+            String name = entry.getKey();
+            ConfigNode.Fields plugin = entry.getValue();
+            if (name.equals("PodSecurity")) {
+                pods = configuration(plugin, file, PodSecuritySettings::of, pods);
+            } else if (name.equals("ResourceQuota")) {
+                limited = configuration(plugin, file, LimitedResources::of, limited);
+            } else if (WEBHOOKS.contains(name) || POLICIES.contains(name)) {
+                configuration(plugin, file, given -> manifests(name, given), Optional.<Path>empty())
+                        .ifPresent(directory -> manifests.put(name, directory));
+            } else {
+                log.warn("{}: ignoring the entry for \"{}\", which is no admission plugin with settings", file, name);
             }
-            Map<String, Path> manifests = new HashMap<>();
-            FOLLOWING.forEach((plugin, kind) -> {
-                ObjectNode configuration = plugins.get(plugin);
-                if (configuration != null) {
-                    require(configuration, kind, "apiserver.config.k8s.io/v1");
-                    String directory = configuration.path("staticManifestsDir").asString("");
-                    if (!configuration.path("kubeConfigFile").asString("").isEmpty()) {
-                        throw new IllegalArgumentException("plugins: " + plugin
-                                + ": webhooks are called without credentials of the server; kubeConfigFile is not supported");
-                    }
-                    if (!directory.isEmpty()) {
-                        manifests.put(plugin, ManifestDirectory.check(directory));
-                    }
-                }
-            });
-            ObjectNode pods = plugins.get("PodSecurity");
-            ObjectNode quotas = plugins.get("ResourceQuota");
-            return new AdmissionSettings(pods == null ? PodSecuritySettings.NONE : PodSecuritySettings.of(pods),
-                    quotas == null ? LimitedResources.NONE : LimitedResources.of(quotas), Map.copyOf(manifests));
-        });
-    }
-
-    private interface Reader<T> {
-        T read() throws IOException;
-    }
-
-    private static <T> T in(Path file, Reader<T> reader) throws IOException {
-        try {
-            return reader.read();
-        } catch (StatusException | IllegalArgumentException wrong) {
-            throw new IOException(file + ": " + wrong.getMessage(), wrong);
         }
+        return new AdmissionSettings(pods, limited, Map.copyOf(manifests));
     }
 
-    private static ObjectNode document(Path file) throws IOException {
-        return in(file, () -> YamlReader.read(TextFile.readUtf8(file)));
-    }
-
-    /** @throws IllegalArgumentException when a document is of another kind or version */
-    static void require(ObjectNode document, String kind, String... versions) {
-        String version = document.path("apiVersion").asString("");
-        if (!document.path("kind").asString("").equals(kind) || !Set.of(versions).contains(version)) {
-            throw new IllegalArgumentException("expected kind " + kind + " of " + versions[0] + ", found \""
-                    + document.path("kind").asString("") + "\" of \"" + version + "\"");
+    private static <T> T configuration(ConfigNode.Fields plugin, Path file, ConfigFile.Decoder<T> decoder, T byDefault)
+            throws IOException {
+        String path = plugin.at("path").text();
+        if (plugin.at("configuration").isSet()) {
+            return decoder.decode(plugin.at("configuration"));
         }
+        return path.isEmpty() ? byDefault : ConfigFile.read(file.toAbsolutePath().resolveSibling(path), decoder);
+    }
+
+    private static Optional<Path> manifests(String plugin, ConfigNode given) {
+        ConfigNode.Fields fields;
+        if (WEBHOOKS.contains(plugin)) {
+            fields = given.document(List.of(VERSION + "WebhookAdmissionConfiguration"), "kubeConfigFile",
+                    "staticManifestsDir");
+            fields.at("kubeConfigFile").require(fields.at("kubeConfigFile").text().isEmpty(),
+                    "is not supported, webhooks are called without credentials");
+        } else {
+            fields = given.document(List.of(VERSION + plugin + "Configuration"), "staticManifestsDir");
+        }
+        String directory = fields.at("staticManifestsDir").text();
+        return directory.isEmpty() ? Optional.empty() : Optional.of(ManifestDirectory.check(directory));
     }
 }

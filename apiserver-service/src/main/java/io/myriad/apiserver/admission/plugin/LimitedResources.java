@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.QuotaScopes;
 import io.myriad.api.value.Quantity;
+import io.myriad.apiserver.config.ConfigNode;
 
 /**
  * The {@code limitedResources} of a {@code ResourceQuotaConfiguration}: resources that may only be consumed if a
@@ -19,6 +20,12 @@ import io.myriad.api.value.Quantity;
  */
 record LimitedResources(List<Limit> limits) {
     static final LimitedResources NONE = new LimitedResources(List.of());
+
+    private static final List<String> TYPES = List.of("apiserver.config.k8s.io/v1 ResourceQuotaConfiguration",
+            "resourcequota.admission.k8s.io/v1beta1 Configuration",
+            "resourcequota.admission.k8s.io/v1alpha1 Configuration",
+            "resourcequota.admission.k8s.io/v1beta1 ResourceQuotaConfiguration",
+            "resourcequota.admission.k8s.io/v1alpha1 ResourceQuotaConfiguration");
 
     /**
      * One entry.
@@ -29,21 +36,24 @@ record LimitedResources(List<Limit> limits) {
      */
     record Limit(String resource, List<String> names, List<JsonNode> scopes) {}
 
-    static LimitedResources of(ObjectNode document) {
-        AdmissionSettings.require(document, "ResourceQuotaConfiguration", "apiserver.config.k8s.io/v1",
-                "resourcequota.admission.k8s.io/v1beta1", "resourcequota.admission.k8s.io/v1alpha1");
+    static LimitedResources of(ConfigNode document) {
         List<Limit> limits = new ArrayList<>();
-        for (JsonNode one : document.path("limitedResources")) {
-            String resource = one.path("resource").asString("");
-            if (resource.isEmpty()) {
-                throw new IllegalArgumentException("limitedResources[" + limits.size() + "].resource: is required");
-            }
-            String group = one.path("apiGroup").asString("");
-            limits.add(new Limit(group.isEmpty() ? resource : resource + "." + group,
-                    one.path("matchContains").valueStream().map(name -> name.asString("")).toList(),
-                    one.path("matchScopes").valueStream().toList()));
+        for (ConfigNode item : document.document(TYPES, "limitedResources").at("limitedResources").items()) {
+            ConfigNode.Fields limit = item.fields("apiGroup", "resource", "matchContains", "matchScopes");
+            String resource = limit.at("resource").requiredText();
+            String group = limit.at("apiGroup").text();
+            limits.add(new Limit(group.isEmpty() ? resource : resource + "." + group, limit.at("matchContains").texts(),
+                    limit.at("matchScopes").items().stream().map(LimitedResources::scope).toList()));
         }
         return new LimitedResources(List.copyOf(limits));
+    }
+
+    private static JsonNode scope(ConfigNode given) {
+        ConfigNode.Fields fields = given.fields("scopeName", "operator", "values");
+        ObjectNode scope = JsonNodeFactory.instance.objectNode().put("scopeName", fields.at("scopeName").text())
+                .put("operator", fields.at("operator").text());
+        fields.at("values").texts().forEach(scope.putArray("values")::add);
+        return scope;
     }
 
     /**

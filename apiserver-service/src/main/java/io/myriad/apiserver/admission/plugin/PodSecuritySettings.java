@@ -3,6 +3,8 @@ package io.myriad.apiserver.admission.plugin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -10,7 +12,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin.Attributes;
+import io.myriad.apiserver.config.ConfigNode;
 
 /**
  * A {@code PodSecurityConfiguration}.
@@ -25,31 +29,31 @@ record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Se
     static final PodSecuritySettings NONE = new PodSecuritySettings(PodSecurityPolicy.PRIVILEGED, Set.of(),
             Set.of(), Set.of());
 
-    static PodSecuritySettings of(ObjectNode document) {
-        AdmissionSettings.require(document, "PodSecurityConfiguration", "pod-security.admission.config.k8s.io/v1",
-                "pod-security.admission.config.k8s.io/v1beta1", "pod-security.admission.config.k8s.io/v1alpha1");
-        ObjectNode defaults = JsonNodeFactory.instance.objectNode();
-        document.path("defaults")
-                .forEachEntry((mode, value) -> defaults.put(PodSecurityPolicy.PREFIX + mode, value.asString("")));
-        List<FieldError> problems = PodSecurityPolicy.problems(defaults);
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException("defaults: " + problems.getFirst().detail());
-        }
-        JsonNode exempt = document.path("exemptions");
-        return new PodSecuritySettings(PodSecurityPolicy.defaults(defaults), names(exempt, "usernames"),
-                names(exempt, "namespaces"),
-                names(exempt, "runtimeClasses"));
-    }
+    private static final List<String> TYPES = Stream.of("v1", "v1beta1", "v1alpha1")
+            .map(version -> "pod-security.admission.config.k8s.io/" + version + " PodSecurityConfiguration").toList();
+    private static final List<String> DEFAULTS = List.of("enforce", "enforce-version", "audit", "audit-version", "warn",
+            "warn-version");
 
-    private static Set<String> names(JsonNode exempt, String field) {
-        Set<String> names = new HashSet<>();
-        for (JsonNode name : exempt.path(field)) {
-            String text = name.asString("");
-            if (text.isEmpty() || !names.add(text)) {
-                throw new IllegalArgumentException(
-                        "exemptions." + field + ": must be unique, non-empty names: " + name);
+    static PodSecuritySettings of(ConfigNode document) {
+        ConfigNode.Fields root = document.document(TYPES, "defaults", "exemptions");
+        ConfigNode.Fields defaults = root.at("defaults").fields(DEFAULTS.toArray(String[]::new));
+        ObjectNode labels = JsonNodeFactory.instance.objectNode();
+        for (String name : DEFAULTS) {
+            ConfigNode value = defaults.at(name);
+            if (!value.text().isEmpty()) {
+                labels.put(PodSecurityPolicy.PREFIX + name, value.text());
+                value.requireNone(PodSecurityPolicy.problems(labels).stream().map(FieldError::detail).toList());
             }
         }
+        ConfigNode.Fields exempt = root.at("exemptions").fields("usernames", "namespaces", "runtimeClasses");
+        return new PodSecuritySettings(PodSecurityPolicy.defaults(labels),
+                names(exempt.at("usernames"), name -> List.of()), names(exempt.at("namespaces"), Names::dns1123Label),
+                names(exempt.at("runtimeClasses"), Names::dns1123Subdomain));
+    }
+
+    private static Set<String> names(ConfigNode list, Function<String, List<String>> problems) {
+        Set<String> names = new HashSet<>();
+        list.items().forEach(name -> name.requireNone(problems.apply(name.uniqueText(names))));
         return Set.copyOf(names);
     }
 

@@ -59,7 +59,7 @@ class AdmissionSettingsTest {
             "{name: ValidatingAdmissionWebhook, configuration: {}}|WebhookAdmissionConfiguration",
             "{name: ValidatingAdmissionWebhook, configuration: {apiVersion: apiserver.config.k8s.io/v1, kind: WebhookAdmissionConfiguration, kubeConfigFile: a}}|kubeConfigFile",
             "{name: ValidatingAdmissionPolicy, configuration: {apiVersion: apiserver.config.k8s.io/v1, kind: ValidatingAdmissionPolicyConfiguration, staticManifestsDir: a}}|must be an absolute file path",
-            "{name: PodSecurity, configuration: {apiVersion: pod-security.admission.config.k8s.io/v1, kind: PodSecurityConfiguration, defaults: {enforce: strict}}}|defaults: Invalid value"})
+            "{name: PodSecurity, configuration: {apiVersion: pod-security.admission.config.k8s.io/v1, kind: PodSecurityConfiguration, defaults: {enforce: strict}}}|defaults.enforce: Invalid value"})
     void whatMakesNoSenseIsNamed(String plugin, String named) {
         assertThatThrownBy(() -> read(plugin)).isInstanceOf(IOException.class).hasMessageContaining("admission.yaml")
                 .hasMessageContaining(named);

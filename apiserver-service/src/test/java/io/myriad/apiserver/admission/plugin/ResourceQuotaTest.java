@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
+import io.myriad.apiserver.config.ConfigNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -85,11 +86,11 @@ class ResourceQuotaTest {
 
     @Test
     void someResourcesNeedAQuota() {
-        ResourceQuota strict = plugin(LimitedResources.of(Objects
+        ResourceQuota strict = plugin(LimitedResources.of(ConfigNode.of(Objects
                 .json("""
                         {"apiVersion": "apiserver.config.k8s.io/v1", "kind": "ResourceQuotaConfiguration", "limitedResources": [
                          {"resource": "pods", "matchContains": ["requests.cpu"]},
-                         {"resource": "pods", "matchScopes": [{"scopeName": "PriorityClass", "operator": "In", "values": ["top"]}]}]}""")));
+                         {"resource": "pods", "matchScopes": [{"scopeName": "PriorityClass", "operator": "In", "values": ["top"]}]}]}"""))));
         started.forEach(IndexedInformer::start);
         ObjectNode top = pod("{}");
         ((ObjectNode) top.path("spec")).put("priorityClassName", "top");

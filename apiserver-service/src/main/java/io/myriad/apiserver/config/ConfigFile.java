@@ -1,0 +1,42 @@
+package io.myriad.apiserver.config;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.YamlReader;
+import io.myriad.files.TextFile;
+
+/** Reads a configuration file in YAML or JSON, and reports any problem in one line that names the file. */
+public final class ConfigFile {
+    /** Turns a document into settings. */
+    public interface Decoder<T> {
+        /**
+         * Decodes and validates a document.
+         *
+         * @throws IllegalArgumentException when it is invalid; the message names the field
+         * @throws IOException when another file that it names cannot be used; the message names that file
+         */
+        T decode(ConfigNode document) throws IOException;
+    }
+
+    private ConfigFile() {}
+
+    /** @throws IOException when the file cannot be read, has a key twice, or is invalid */
+    public static <T> T read(Path file, Decoder<T> decoder) throws IOException {
+        return decode(file.toString(), TextFile.readUtf8(file), decoder);
+    }
+
+    /** The same for content that is already in memory. */
+    public static <T> T decode(String file, byte[] content, Decoder<T> decoder) throws IOException {
+        try {
+            return decoder.decode(ConfigNode.of(YamlReader.read(content)));
+        } catch (StatusException | IllegalArgumentException invalid) {
+            throw new IOException(file + ": " + oneLine(String.valueOf(invalid.getMessage())), invalid);
+        }
+    }
+
+    private static String oneLine(String message) {
+        return message.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
+    }
+}

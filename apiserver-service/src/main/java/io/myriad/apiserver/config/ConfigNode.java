@@ -1,0 +1,155 @@
+package io.myriad.apiserver.config;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A value in a configuration file, with its field path. A mapping is read through {@link #fields}, which rejects unknown
+ * fields, and no accessor converts between types. Null is the same as an absent field. All methods report problems as an
+ * {@link IllegalArgumentException} that names the field. Errors about types show no value, which may be a key. Immutable.
+ */
+public final class ConfigNode {
+    private final JsonNode value;
+    private final String path;
+
+    private ConfigNode(JsonNode value, String path) {
+        this.value = value;
+        this.path = path;
+    }
+
+    /** The root of a document. */
+    public static ConfigNode of(JsonNode document) {
+        return new ConfigNode(document, "");
+    }
+
+    /** A mapping whose field names have been checked. */
+    public final class Fields {
+        private final List<String> known;
+
+        private Fields(List<String> known) {
+            this.known = known;
+        }
+
+        /** One of the declared fields. */
+        public ConfigNode at(String name) {
+            if (!known.contains(name)) {
+                throw new IllegalStateException("undeclared field " + name);
+            }
+            return child(name);
+        }
+    }
+
+    /** This mapping, which may have only these fields. An absent mapping has none. */
+    public Fields fields(String... names) {
+        require(!isSet() || value.isObject(), "must be a mapping");
+        List<String> known = List.of(names);
+        for (String name : value.propertyNames()) {
+            if (!known.contains(name)) {
+                throw new IllegalArgumentException("unknown field \"" + child(name).path + "\"; "
+                        + (known.isEmpty() ? "there are no fields here" : "expected " + String.join(", ", known)));
+            }
+        }
+        return new Fields(known);
+    }
+
+    /**
+     * This mapping as a versioned object with these fields, beside {@code apiVersion} and {@code kind}.
+     *
+     * @param types the accepted types as {@code APIVERSION KIND}, the current one first
+     */
+    public Fields document(List<String> types, String... names) {
+        require(value.isObject(), "must be a mapping");
+        String type = child("apiVersion").text() + " " + child("kind").text();
+        // A document without a type may have it misspelt, which is the more useful error.
+        if (!types.contains(type) && child("apiVersion").isSet() && child("kind").isSet()) {
+            throw unexpected(types, type);
+        }
+        Fields fields = fields(Stream.concat(Stream.of("apiVersion", "kind"), Stream.of(names)).toArray(String[]::new));
+        if (!types.contains(type)) {
+            throw unexpected(types, type);
+        }
+        return fields;
+    }
+
+    private IllegalArgumentException unexpected(List<String> types, String found) {
+        return invalid("expected apiVersion and kind \"" + types.getFirst() + "\", found \"" + found.strip() + "\"");
+    }
+
+    private ConfigNode child(String name) {
+        return new ConfigNode(value.path(name), path.isEmpty() ? name : path + "." + name);
+    }
+
+    /** Whether the field is there and not null. */
+    public boolean isSet() {
+        return !value.isMissingNode() && !value.isNull();
+    }
+
+    /** The string; empty when absent. */
+    public String text() {
+        require(!isSet() || value.isString(), "must be a string");
+        return value.stringValue("");
+    }
+
+    /** The string, which must not be empty. */
+    public String requiredText() {
+        require(!text().isEmpty(), "is required");
+        return text();
+    }
+
+    /** The boolean; false when absent. */
+    public boolean flag() {
+        require(!isSet() || value.isBoolean(), "must be true or false");
+        return value.booleanValue(false);
+    }
+
+    /** The elements of a list; none when absent. */
+    public List<ConfigNode> items() {
+        require(!isSet() || value.isArray(), "must be a list");
+        List<ConfigNode> items = new ArrayList<>(value.size());
+        for (JsonNode item : value) {
+            items.add(new ConfigNode(item, path + "[" + items.size() + "]"));
+        }
+        return items;
+    }
+
+    /** The elements of a list, which must not be empty. */
+    public List<ConfigNode> requiredItems() {
+        List<ConfigNode> items = items();
+        require(!items.isEmpty(), "at least one is required");
+        return items;
+    }
+
+    /** The strings of a list. */
+    public List<String> texts() {
+        return items().stream().map(ConfigNode::text).toList();
+    }
+
+    /** The string, which must not be empty or among those seen so far, and is added to them. */
+    public String uniqueText(Set<String> seen) {
+        String text = requiredText();
+        require(seen.add(text), "duplicate value \"" + text + "\"");
+        return text;
+    }
+
+    /** Rejects the value unless a condition holds. */
+    public void require(boolean condition, String problem) {
+        if (!condition) {
+            throw invalid(problem);
+        }
+    }
+
+    /** Rejects the value if a validation found problems. */
+    public void requireNone(Collection<String> problems) {
+        require(problems.isEmpty(), String.join(", ", problems));
+    }
+
+    /** The error for a problem of this value. */
+    public IllegalArgumentException invalid(String problem) {
+        return new IllegalArgumentException(path.isEmpty() ? problem : path + ": " + problem);
+    }
+}
