@@ -13,7 +13,7 @@
 #   host.sh metrics-server     makes the image of metrics-server's manifest
 #   host.sh operator           makes the image of the Prometheus operator's manifest, with the program of build.sh
 #   host.sh control-plane      makes the images for `kubeadm init`
-#   host.sh test-images        makes the images of upstream's conformance tests
+#   host.sh test-images        makes the images of upstream's conformance tests, and serves the node's images to pods that always pull
 #   host.sh stop               ends everything, and takes away networks, mounts and rules; data stay
 #   host.sh clean              stop, and removes the data
 #
@@ -21,7 +21,7 @@
 # etcd kube-apiserver kube-controller-manager kube-scheduler kubelet kubectl. test-images needs etcd and e2e.test, and the packages
 # bind9-dnsutils busybox-static curl iproute2 netcat-openbsd nginx-light socat.
 #
-# HOST_HOME (~/.cache/myriad-host) has programs and data. PORT (26443) is the API server's; the six ports after it are taken as well.
+# HOST_HOME (~/.cache/myriad-host) has programs and data. PORT (26443) is the API server's; the seven ports after it are taken as well.
 # Pods have addresses of PODS (10.77.0.0/16), services of 10.0.0.0/16. Neither reaches other machines, or is reached from there.
 # The StorageClass `local` is the default and has 24 volumes of 20 GiB.
 set -euo pipefail
@@ -324,24 +324,74 @@ csi_image() {
   rm -r "$root"
 }
 
-# What upstream's conformance tests run, under the names that they ask for. All of it is in one layer; the images differ in what they start.
+# The tests expect the messages of BusyBox's shell, and variables with names such as data-1, which BusyBox 1.35 drops. This shell is
+# BusyBox's unless there is such a variable, and then bash.
+busybox_shell() { # busybox_shell FILE
+  gcc -static -Os -o "$1" -x c - <<'END'
+#include <string.h>
+#include <unistd.h>
+
+extern char **environ;
+
+int main(int argc, char **argv) {
+  (void)argc;
+  const char *shell = "/bin/busybox";
+  for (char **variable = environ; *variable; variable++) {
+    size_t valid = strspn(*variable, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789");
+    if ((*variable)[valid] != '=' || strspn(*variable, "0123456789") > 0) shell = "/usr/bin/bash";
+  }
+  execv(shell, argv);
+  return 127;
+}
+END
+}
+
+# Lets containerd pull from a registry on the loopback, in place of any other one.
+registry() {
+  local address=127.0.0.1:$((port + 7))
+  end registry
+  launch registry python3 "$here/registry.py" "${address#*:}" "$run/containerd.sock" "$dir/containerd"
+  await 30 "the registry" curl --silent --noproxy '*' "http://$address/"
+  mkdir -p "$dir/registries/_default"
+  printf 'server = "http://%s"\n' "$address" > "$dir/registries/_default/hosts.toml"
+}
+
+# What upstream's conformance tests run, under the names that they ask for. Most images have the same layer, and differ in what they start.
 test_images() {
   local root sources name names images=()
+  names=$(e2e.test --list-images)
+  sources=$(cd "$home/build/kubernetes" && sources k8s.io/kubernetes)/test/images
+
+  # A test mounts this image as a volume, and reads two files.
+  root=$(mktemp -d)
+  chmod 755 "$root"
+  mkdir "$root/etc"
+  cp "$sources/kitten/html/data.json" "$root"
+  echo 'NAME="Stand-in for Alpine Linux"' > "$root/etc/os-release"
+  image "$root" "$(grep /kitten: <<< "$names")={}"
+  rm -r "$root"
+
   root=$(mktemp -d)
   mkdir -p "$root"/{bin,etc/nginx,root,uploads,usr/local/bin,usr/share/nginx/html,var/lib/nginx,var/log/nginx}
   mkdir -m 1777 "$root/tmp"
   cp "$(command -v busybox)" "$root/bin"
-  for name in $(busybox --list); do [ "$name" = busybox ] || ln -s busybox "$root/bin/$name"; done
+  for name in $(busybox --list); do [ "$name" = busybox ] || [ "$name" = sh ] || ln -s busybox "$root/bin/$name"; done
   for name in bash curl dig getent ip nc nginx socat ss; do with_libraries "$root" "$(readlink -f "$(command -v "$name")")"; done
   ln -s nc.openbsd "$root/usr/bin/nc"
-  # BusyBox 1.35's shell drops variables with names such as data-1.
+  printf '%s:x:%s::/:/bin/sh\n' root 0:0 www-data 33:33 user-defined-in-image 1000:1000 nobody 65534:65534 > "$root/etc/passwd"
+  printf '%s\n' root:x:0: www-data:x:33: user-defined-in-image:x:1000: group-defined-in-image:x:50000:user-defined-in-image nogroup:x:65534: > "$root/etc/group"
+  busybox_shell "$root/bin/sh"
+  for name in $(grep /busybox: <<< "$names"); do images+=("$name"'={"Cmd": ["sh"]}'); done
+  image "$root" "${images[@]}"
+
+  # BusyBox's shell would run its own nc and ip, whatever PATH says.
+  images=()
   ln -sf /usr/bin/bash "$root/bin/sh"
   cp "$bin/agnhost" "$bin/sample-apiserver" "$root"
   ln -s agnhost "$root/agnhost-2"
   cp "$bin/nnp" "$peers/bin/etcd" "$root/usr/local/bin"
   chmod u+s "$root/usr/local/bin/nnp"
   pause "$root/pause"
-  sources=$(cd "$home/build/kubernetes" && sources k8s.io/kubernetes)/test/images
   cp "$sources"/agnhost/porter/localhost.* "$sources"/nautilus/html/* "$root"
   cat > "$root/hostpathplugin" <<'END'
 #!/bin/sh
@@ -351,9 +401,6 @@ END
   chmod +x "$root/hostpathplugin"
   echo 'events {} http { server { listen 80; root /usr/share/nginx/html; } }' > "$root/etc/nginx/nginx.conf"
   echo 'Welcome to nginx!' > "$root/usr/share/nginx/html/index.html"
-  printf '%s:x:%s::/:/bin/sh\n' root 0:0 www-data 33:33 user-defined-in-image 1000:1000 nobody 65534:65534 > "$root/etc/passwd"
-  printf '%s\n' root:x:0: www-data:x:33: user-defined-in-image:x:1000: group-defined-in-image:x:50000:user-defined-in-image nogroup:x:65534: > "$root/etc/group"
-  names=$(e2e.test --list-images)
   for name in $names; do
     case $name in
       gcr.io/*) ;; # is there to be refused
@@ -364,11 +411,12 @@ END
       */nonroot:*) images+=("$name"'={"Cmd": ["sh"], "User": "1234"}') ;;
       */pause:*) images+=("$name"'={"Entrypoint": ["/pause"]}') ;;
       */sample-apiserver:*) images+=("$name"'={"Entrypoint": ["/sample-apiserver"]}') ;;
-      */busybox:* | */etcd:* | */glibc-dns-testing:* | */hostpathplugin:*) images+=("$name"'={"Cmd": ["sh"]}') ;;
+      */etcd:* | */glibc-dns-testing:* | */hostpathplugin:*) images+=("$name"'={"Cmd": ["sh"]}') ;;
     esac
   done
   image "$root" "${images[@]}"
   rm -r "$root"
+  registry
 }
 
 containers() {
@@ -380,6 +428,8 @@ state = "$run/containerd"
   address = "$run/containerd.sock"
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
   sandbox = "localhost/pause:1"
+[plugins.'io.containerd.cri.v1.images'.registry]
+  config_path = "$dir/registries"
 [plugins.'io.containerd.cri.v1.runtime']
   # In some virtual machines root may not lower a process's oom_score_adj.
   restrict_oom_score_adj = true
@@ -506,7 +556,7 @@ stop() {
   fi
   # Shims outlive containerd; those of this node have its socket in their arguments. Nodes that `join` made have the same, in process namespaces of their own.
   for pid in $(pgrep --ns $$ --nslist pid -f "^[^ ]*containerd-shim-runc-v2 .*$run/containerd.sock" || true); do kill -9 "$pid" 2> /dev/null || true; done
-  end containerd kube-proxy coredns kube-scheduler kube-controller-manager kube-apiserver etcd
+  end registry containerd kube-proxy coredns kube-scheduler kube-controller-manager kube-apiserver etcd
   awk -v data="$dir/" -v run="$run/" 'index($2, data) == 1 || index($2, run) == 1 { print $2 }' /proc/mounts | sort -r | while read -r mount; do
     umount -l "$mount" || true
   done
