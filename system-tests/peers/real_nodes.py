@@ -263,7 +263,7 @@ class Cluster:
         for machine in self.machines:
             until(f"{machine.name} has addresses for its pods", 30, lambda: machine.pods() != "")
         run("kubeadm", "init", "phase", "addon", "all", "--kubeconfig", os.environ["KUBECONFIG"], "--kubernetes-version", VERSION,
-            "--control-plane-endpoint", command[2], "--pod-network-cidr", PODS)
+            "--control-plane-endpoint", command[2], "--apiserver-advertise-address", SERVER, "--pod-network-cidr", PODS)
         kubectl("patch", "-n", "kube-system", "daemonset/kube-proxy", "-p", json.dumps(REAL))
         self.connect()
         for machine in self.machines:
