@@ -1,4 +1,5 @@
 """What differs between two servers' answers to one request."""
+import collections
 import json
 import re
 from typing import Any, Iterator, NamedTuple
@@ -26,7 +27,7 @@ def differences(real: Answer, ours: Answer) -> list[Difference]:
             found.append(Difference("reason", str(_get(one, "reason")), str(_get(other, "reason"))))
         if _causes(one) != _causes(other):
             left, right = _causes(one), _causes(other)
-            found.append(Difference("causes", " ".join(sorted(left - right)), " ".join(sorted(right - left))))
+            found.append(Difference("causes", " ".join(sorted((left - right).elements())), " ".join(sorted((right - left).elements()))))
     else:
         managed = [_unsuffixed(_get(body, "metadata").pop("managedFields", None)) for body in (one, other)]
         for place, left, right in _unequal(one, other, ""):
@@ -41,6 +42,15 @@ def differences(real: Answer, ours: Answer) -> list[Difference]:
     return found
 
 
+def step_differences(real: dict[str, Any], ours: dict[str, Any]) -> list[Difference]:
+    """The first difference between two answers in the normal form of recordings."""
+    if real.get("code") == 500 and ours.get("code") in (400, 403, 422):
+        return []
+    if real.get("code") != ours.get("code"):
+        return [Difference("code", str(real.get("code")), str(ours.get("code")))]
+    return [Difference(place, left, right) for place, left, right in _unequal(real, ours, "")][:1]
+
+
 def _unsuffixed(managed: Any) -> Any:
     """Managed fields whose keys have no names that a server made."""
     return json.loads(re.sub("kube-api-access-[a-z0-9]{5}", "kube-api-access-<suffix>", json.dumps(managed)))
@@ -52,9 +62,10 @@ def _refusal(answer: Answer) -> str:
     return " ".join([str(answer.code), *causes])
 
 
-def _causes(status: Any) -> set[str]:
+def _causes(status: Any) -> collections.Counter[str]:
+    """How often each field is reported for each reason: one value may break several rules."""
     causes = (_get(status, "details") or {}).get("causes") or []
-    return {f"{cause.get('field', '')}:{cause.get('reason', '')}" for cause in causes}
+    return collections.Counter(f"{cause.get('field', '')}:{cause.get('reason', '')}" for cause in causes)
 
 
 def _normal(answer: Answer) -> Any:

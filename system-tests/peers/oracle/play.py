@@ -94,8 +94,9 @@ class Admin:
 class Play:
     """One case being played."""
 
-    def __init__(self, case: Json, server: Server) -> None:
+    def __init__(self, case: Json, server: Server, warning_texts: bool = False) -> None:
         self._case = case
+        self._warning_texts = warning_texts
         self._server = server
         self._normaliser = Normaliser(case.get("relations", False), case.get("managedFields", False))
         self._variables: dict[str, Any] = {}
@@ -189,7 +190,7 @@ class Play:
             if body is not None:
                 result["body"] = body
         if warnings := len(answer.all("Warning")):
-            result["warnings"] = warnings
+            result["warnings"] = sorted(answer.all("Warning")) if self._warning_texts else warnings
         if wanted := step.get("keepHeaders"):
             result["headers"] = {name: header(name, answer.header(name)) for name in wanted}
         return result

@@ -86,9 +86,16 @@ class _Case:
         self.namespace = "golden-" + name
         self.json: Json = {"name": name, "namespace": self.namespace, "steps": []} | {option: True for option in options}
         self._sent: dict[str, Json] = {}
+        self._identity: dict[str, str] = {}
 
     def step(self, text: str) -> None:
         verb, target, body = (text.split(None, 2) + [""])[:3]
+        if verb == "as":
+            self._identity = {} if target == "admin" else {"Impersonate-User": target} | ({"Impersonate-Group": body} if body else {})
+            return
+        if verb == "with":
+            self.json["steps"][-1] = _with(self.json["steps"][-1], value(f"{target} {body}"))
+            return
         if verb == "await":
             # Custom resources are served a little after their definition was taken.
             self.json["steps"].append({"method": "GET", "path": resource(target).path(self.namespace), "poll": {"code": 200}, "ignoreBody": True})
@@ -96,24 +103,23 @@ class _Case:
         if verb not in METHODS:
             raise ValueError(f"no such verb: {verb}")
         target, _, query = target.partition("?")
-        if target.startswith("/"):
-            self.json["steps"].append({"method": METHODS[verb], "path": target} | ({"body": value(body)} if body else {}))
-            return
-        name, *rest = target.split("/")
-        known = resource(name)
-        path = known.path(self.namespace, *rest)
-        step: Json = {"method": METHODS[verb], "path": path}
+        step: Json = {"method": METHODS[verb], "path": target}
         parameters = dict(pair.split("=", 1) for pair in query.split("&") if pair)
         if verb == "apply":
             parameters.setdefault("fieldManager", "golden")
         if parameters:
             step["query"] = parameters
-        if verb in CONTENT:
-            step["headers"] = {"Content-Type": CONTENT[verb]}
+        if headers := self._identity | ({"Content-Type": CONTENT[verb]} if verb in CONTENT else {}):
+            step["headers"] = headers
+        if target.startswith("/"):
+            self.json["steps"].append(step | ({"body": value(body)} if body else {}))
+            return
+        name, *rest = target.split("/")
+        known = resource(name)
+        path = known.path(self.namespace, *rest)
         if body:
             step["body"] = self._body(verb, known, path, rest, value(body))
-        if verb == "create":
-            step["path"] = path.rsplit("/", 1)[0] if len(rest) == 1 else path
+        step["path"] = path.rsplit("/", 1)[0] if verb == "create" and len(rest) == 1 else path
         self.json["steps"].append(step)
 
     def _body(self, verb: str, known: Resource, path: str, rest: list[str], body: Any) -> Any:

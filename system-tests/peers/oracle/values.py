@@ -7,8 +7,10 @@ from .schema import definitions
 Facts = dict[str, Any]
 
 LONG = "a" * 300
-TEXTS = ["a", "example.com/a", "", "A_b!", "-a", LONG, "a.b", "1", "10.0.0.1", "300.0.0.1", "10.1.0.0/16", "10.1.0.1/16", "/a", "a b", "fd00::1", "../a", "50%"]
-KEYS = ["a", "example.com/b", "A b", "", "a/b/c", LONG]
+LONG_AND_MALFORMED = "A b!" * 75
+TEXTS = ["a", "example.com/a", "", "A_b!", "-a", LONG, "a.b", "1", "10.0.0.1", "300.0.0.1", "10.1.0.0/16", "10.1.0.1/16", "/a", "a b", "fd00::1", "../a", "50%",
+         LONG_AND_MALFORMED]
+KEYS = ["a", "example.com/b", "A b", "", "a/b/c", LONG, LONG_AND_MALFORMED]
 WHOLE = [0, 1, -1, 2, 80, 65535, 65536, 1 << 31, (1 << 31) - 1, 1 << 40]
 BY_FORMAT: dict[str, list[Any]] = {
     "quantity": ["1", "0", "-1", "100m", "1u", "1.5Gi", "1e3", 2, "a", ""],
