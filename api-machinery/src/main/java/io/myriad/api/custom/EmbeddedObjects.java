@@ -75,6 +75,9 @@ public final class EmbeddedObjects {
         if (metadata == null) {
             object.remove("metadata");
         } else {
+            if (metadata instanceof ObjectNode fields) {
+                fields.removeIf(value -> value.isContainer() && value.isEmpty());
+            }
             object.set("metadata", metadata);
         }
         if (problems != null) {

@@ -1,11 +1,17 @@
 package io.myriad.apiserver.authorization;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeSet;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.Status;
@@ -18,7 +24,7 @@ import io.myriad.apiserver.authentication.User;
  *
  * <p>The verb {@code impersonate} allows it for all that the other user may do. Since v1.36 there are narrower rights,
  * which are tried first: {@code impersonate:MODE} to be a user, together with {@code impersonate-on:MODE:VERB} for what
- * is requested.
+ * is requested. As upstream, the kind of right that last allowed a sender to impersonate is tried before the others.
  */
 public final class Impersonation {
     private static final String VERB = "impersonate";
@@ -27,12 +33,14 @@ public final class Impersonation {
     private static final String NODE_PREFIX = "system:node:";
     private static final String UNAUTHENTICATED = "system:unauthenticated";
 
-    /** The narrower rights, by whom they are about. Only users that Kubernetes does not define have more than a name. */
+    /** The kinds of rights, by whom they are about. Only users that Kubernetes does not define have more than a name. */
     private enum Mode {
         ASSOCIATED_NODE("associated-node"),
         ARBITRARY_NODE("arbitrary-node"),
         SERVICE_ACCOUNT("serviceaccount"),
-        USER_INFO("user-info");
+        USER_INFO("user-info"),
+        /** The verb {@code impersonate}. */
+        UNCONSTRAINED("");
 
         private final String key;
 
@@ -49,6 +57,7 @@ public final class Impersonation {
                 case ARBITRARY_NODE -> nameOnly && node != null;
                 case SERVICE_ACCOUNT -> nameOnly && account;
                 case USER_INFO -> node == null && !account;
+                case UNCONSTRAINED -> true;
             };
         }
     }
@@ -71,7 +80,10 @@ public final class Impersonation {
      */
     public record Impersonated(User user, String constraint) {}
 
+    private static final int MAX_REMEMBERED_SENDERS = 10_000;
+
     private final Authorizer authorizer;
+    private final Cache<String, Mode> lastModes = CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED_SENDERS).build();
 
     public Impersonation(Authorizer authorizer) {
         this.authorizer = authorizer;
@@ -86,23 +98,26 @@ public final class Impersonation {
      */
     public Impersonated apply(User wanted, Authorizer.Attributes request) {
         Status first = null;
-        for (Mode mode : Mode.values()) {
+        SequencedSet<Mode> modes = new LinkedHashSet<>(List.of(Mode.values()));
+        Optional.ofNullable(lastModes.getIfPresent(request.user().name())).ifPresent(modes::addFirst);
+        for (Mode mode : modes) {
             if (mode.isFor(wanted, request.user())) {
                 Status refusal = refusal(mode, wanted, request);
                 if (refusal == null) {
-                    return new Impersonated(complete(wanted, mode), VERB + ":" + mode.key);
+                    lastModes.put(request.user().name(), mode);
+                    return new Impersonated(complete(wanted, mode),
+                            mode == Mode.UNCONSTRAINED ? "" : VERB + ":" + mode.key);
                 }
                 first = first == null ? refusal : first;
             }
         }
-        Status refusal = refusal(rights(request.user(), VERB, "", wanted));
-        if (refusal != null) {
-            throw new StatusException(first == null ? refusal : first);
-        }
-        return new Impersonated(complete(wanted, null), "");
+        throw new StatusException(Objects.requireNonNull(first));
     }
 
     private @Nullable Status refusal(Mode mode, User wanted, Authorizer.Attributes request) {
+        if (mode == Mode.UNCONSTRAINED) {
+            return refusal(rights(request.user(), VERB, "", wanted));
+        }
         User sender = mode == Mode.ASSOCIATED_NODE ? withoutValues(request.user()) : request.user();
         String verb = VERB + ":" + mode.key;
         Status refusal = refusal(List.of(request.as(sender).withVerb(VERB + "-on:" + mode.key + ":" + request.verb())));
@@ -183,7 +198,7 @@ public final class Impersonation {
     }
 
     /** The user with the groups that follow from its name. */
-    private static User complete(User wanted, @Nullable Mode mode) {
+    private static User complete(User wanted, Mode mode) {
         List<String> groups = new ArrayList<>(wanted.groups());
         Account account = Account.of(wanted.name());
         if (groups.isEmpty() && account != null) {

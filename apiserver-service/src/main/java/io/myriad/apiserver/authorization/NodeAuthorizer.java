@@ -255,9 +255,6 @@ public final class NodeAuthorizer implements Authorizer {
 
     @Override
     public List<Rule> rulesFor(User user, String namespace) {
-        return nodeName(user) == null
-                ? List.of()
-                : nodeRules.stream().map(rule -> new Rule(rule.verbs(), rule.apiGroups(), rule.resources(),
-                        rule.resourceNames(), rule.nonResourceUrls())).toList();
+        return List.of(); // what a node may do depends on its pods
     }
 }

@@ -54,11 +54,15 @@ final class ListReader {
         String from = start.isEmpty() ? namespaceStart(filter) : prefix + start;
         int end = namespaceEnd(state, filter);
         List<CachedObject> found = select(state, filter, from, end, limit == 0 ? 0 : limit + 1);
-        if (limit == 0 || found.size() <= limit) {
+        if (limit == 0 || found.size() < limit || filter.isSingle(core.kind())) {
             return new ListResult(view.revision(), found, "", null);
         }
         List<CachedObject> items = found.subList(0, (int) limit);
         String last = KeyOrder.key(items.getLast().namespace(), items.getLast().name());
+        // As upstream, a full page is continued if any object follows, whether or not it is selected.
+        if (state.tree().rank(last) + 1 >= end) {
+            return new ListResult(view.revision(), items, "", null);
+        }
         Long remaining = filter.isWholeNamespace() && namespaceStart(filter).equals(prefix)
                 ? (Long) (end - state.tree().rank(from) - limit)
                 : null;

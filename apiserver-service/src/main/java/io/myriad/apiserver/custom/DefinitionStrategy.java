@@ -49,8 +49,12 @@ public final class DefinitionStrategy implements Strategy {
         if (spec.get("preserveUnknownFields") instanceof JsonNode preserve && !preserve.booleanValue(true)) {
             spec.remove("preserveUnknownFields");
         }
-        spec.path("versions")
-                .forEach(version -> EmptyFields.removeFrom(version.path("schema").path("openAPIV3Schema")));
+        for (JsonNode version : spec.path("versions")) {
+            EmptyFields.removeFrom(version.path("schema").path("openAPIV3Schema"));
+            if (version instanceof ObjectNode fields && !fields.path("deprecated").booleanValue(true)) {
+                fields.remove("deprecated");
+            }
+        }
     }
 
     @Override

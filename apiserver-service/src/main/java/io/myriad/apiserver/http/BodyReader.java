@@ -118,11 +118,7 @@ final class BodyReader {
         ObjectNode object = switch (format(call, true)) {
             case JSON -> options(call.body(), type);
             case YAML -> YamlReader.read(call.body(), type).object();
-            case PROTOBUF -> {
-                Envelope envelope = envelope(call.body());
-                ObjectNode read = ProtobufReader.read(call.body(), envelope.offset(), envelope.length(), type);
-                yield read.put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
-            }
+            case PROTOBUF -> protobufOfAnyKind(call.body(), type);
         };
         String sent = object.path("kind").asString("");
         if (!sent.isEmpty() && !sent.equals(kind)) {
@@ -153,14 +149,6 @@ final class BodyReader {
             return YamlReader.read(call.body(), type);
         } catch (StatusException failure) {
             throw BodyDecodeErrors.ofYaml(call.body(), kind, failure);
-        }
-    }
-
-    private static Envelope envelope(byte[] body) {
-        try {
-            return Envelope.parse(body);
-        } catch (MalformedException malformed) {
-            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
         }
     }
 
@@ -241,20 +229,27 @@ final class BodyReader {
      */
     static ObjectNode readAnyOf(HttpCall call, Set<String> versions, GroupVersionKind kind, ObjectType type,
             WriteRequest request) {
-        ObjectNode object = switch (format(call, true)) {
-            case JSON -> strict(json(call, kind, type), "", request);
-            case YAML -> strict(yaml(call, kind, type), "", request);
-            case PROTOBUF -> {
-                Envelope envelope = envelope(call.body());
-                ObjectNode read = ProtobufReader.read(call.body(), envelope.offset(), envelope.length(), type);
-                yield read.put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
-            }
+        JsonReader.Parsed parsed = switch (format(call, true)) {
+            case JSON -> json(call, kind, type);
+            case YAML -> yaml(call, kind, type);
+            case PROTOBUF -> new JsonReader.Parsed(protobufOfAnyKind(call.body(), type), List.of());
         };
+        ObjectNode object = parsed.object();
         if (versions.contains(object.path("apiVersion").asString(""))) {
             object.put("apiVersion", kind.apiVersion());
         }
         requireKind(object, kind);
-        return recorded(call, object, any -> {});
+        return recorded(call, strict(parsed, "", request), any -> {});
+    }
+
+    private static ObjectNode protobufOfAnyKind(byte[] body, ObjectType type) {
+        try {
+            Envelope envelope = Envelope.parse(body);
+            return ProtobufReader.read(body, envelope.offset(), envelope.length(), type)
+                    .put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
+        } catch (MalformedException malformed) {
+            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
+        }
     }
 
     private static StatusException wrongKind(GroupVersionKind sent, GroupVersionKind expected) {

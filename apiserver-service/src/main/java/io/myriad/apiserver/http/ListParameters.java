@@ -47,6 +47,9 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
         if (!name.isEmpty()) {
             fields = named(fields, name);
         }
+        if (versions.resourceVersion().equals("0") && !versions.continueToken().isEmpty()) {
+            limit = 0; // version 0 turns paging off for later pages as it does for the first
+        }
         return new ListParameters(new Selection(namespace, labels, fields), versions.resourceVersion(),
                 versions.meant(),
                 Math.max(limit, 0), versions.continueToken(), timeout, query.flag("allowWatchBookmarks"),
@@ -122,7 +125,7 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
 
     private static long number(QueryParameters query, String name) {
         String text = query.text(name);
-        if (text.isEmpty()) {
+        if (!query.has(name)) {
             return 0;
         }
         try {

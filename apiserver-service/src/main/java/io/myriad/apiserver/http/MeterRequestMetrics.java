@@ -38,7 +38,6 @@ final class MeterRequestMetrics implements RequestMetrics {
             86_400, 172_800, 345_600,
             604_800, 2_592_000, 7_776_000, 15_552_000, 31_104_000};
     private static final double[] SIZES = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
-    private static final String DEPRECATED = "apiserver_requested_deprecated_apis";
     private static final GroupVersionResource NO_RESOURCE = new GroupVersionResource("", "", "");
 
     private record Key(String verb, GroupVersionResource resource, String subresource, String scope, String dryRun,
@@ -67,6 +66,8 @@ final class MeterRequestMetrics implements RequestMetrics {
     private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
     private final Map<Key, Counter> terminations = new ConcurrentHashMap<>();
     private final Map<String, Counter> dropped = new ConcurrentHashMap<>();
+    /** Requested APIs that will be removed, each with its group and resource. */
+    private final Map<Tags, String> deprecated = new ConcurrentHashMap<>();
 
     MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
         this.registry = registry;
@@ -93,6 +94,7 @@ final class MeterRequestMetrics implements RequestMetrics {
         for (Map<Key, ?> known : List.of(meters, connections, terminations)) {
             known.keySet().removeIf(key -> key.resource.groupResource().equals(groupResource));
         }
+        deprecated.values().removeIf(groupResource::equals);
     }
 
     private static Duration[] millis(long... bounds) {
@@ -229,8 +231,8 @@ final class MeterRequestMetrics implements RequestMetrics {
         Tags tags = Tags.of("group", name.group(), "version", name.version(), "resource", name.resource(),
                 "subresource",
                 key.subresource, "removed_release", removed == null ? "" : removed);
-        if (removed != null && registry.find(DEPRECATED).tags(tags).gauge() == null) {
-            Gauge.builder(DEPRECATED, () -> 1).tags(tags).register(registry);
+        if (removed != null && deprecated.putIfAbsent(tags, name.groupResource()) == null) {
+            Gauge.builder("apiserver_requested_deprecated_apis", () -> 1).tags(tags).register(registry);
         }
     }
 

@@ -2,6 +2,7 @@ package io.myriad.apiserver.http;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,9 @@ import io.myriad.api.codec.MediaType;
  * @param view the object itself or what is made of it
  * @param viewVersion the version of {@code meta.k8s.io} of a view
  * @param pretty whether JSON is indented
+ * @param list whether metadata was asked for as that of a list
  */
-record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty) {
+record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list) {
     /** Encodings that can be asked for. */
     enum Encoding {
         JSON("application/json"), YAML("application/yaml"), PROTOBUF("application/vnd.kubernetes.protobuf");
@@ -50,6 +52,10 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
     private static final Set<Encoding> ALL = EnumSet.allOf(Encoding.class);
     private static final Set<Encoding> TEXT = EnumSet.of(Encoding.JSON, Encoding.YAML);
 
+    OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty) {
+        this(encoding, view, viewVersion, pretty, false);
+    }
+
     /**
      * Picks the form of a request's answer.
      *
@@ -70,12 +76,40 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
                         : notAcceptable(protobuf);
     }
 
+    /** Picks the form for a custom resource, of which only the metadata has a protobuf form. */
+    static OutputFormat negotiateCustom(HttpCall call) {
+        if (call.header("Accept").isEmpty()) {
+            return negotiate(call, false, true);
+        }
+        for (MediaType clause : MediaType.parseAccept(call.header("Accept"))) {
+            for (Encoding encoding : ALL) {
+                OutputFormat format = clause.essence().equals("application/*") || covers(clause, encoding)
+                        ? accept(clause, encoding, true, pretty(call))
+                        : null;
+                if (format != null && (encoding != Encoding.PROTOBUF || format.view == View.METADATA)) {
+                    return format;
+                }
+            }
+        }
+        throw new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, acceptedTypes(false)));
+    }
+
+    /** @throws StatusException 406 if the metadata of one object was asked for and the result is a list, or the reverse */
+    void requireFit(boolean isList) {
+        if (view == View.METADATA && list != isList) {
+            throw new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, isList
+                    ? "you requested PartialObjectMetadata, but the requested object is a list"
+                    : "you requested PartialObjectMetadataList, but the requested object is not a list"));
+        }
+    }
+
+    private static boolean covers(MediaType clause, Encoding encoding) {
+        return clause.essence().equals("*/*") || clause.essence().equals(encoding.mediaType());
+    }
+
     /** The form for an error, which must not fail itself. */
     static OutputFormat ofError(HttpCall call) {
-        OutputFormat format = find(call, ALL, true);
-        return format == null
-                ? JSON
-                : new OutputFormat(format.encoding, View.PLAIN, "v1", format.pretty);
+        return Objects.requireNonNullElse(find(call, ALL, false), JSON);
     }
 
     private static @Nullable OutputFormat find(HttpCall call, Set<Encoding> encodings, boolean views) {
@@ -86,8 +120,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
         }
         for (MediaType clause : MediaType.parseAccept(accept)) {
             for (Encoding encoding : encodings) {
-                boolean any = clause.type().equals("*") && clause.subtype().equals("*");
-                if (any || clause.essence().equals(encoding.mediaType())) {
+                if (covers(clause, encoding)) {
                     OutputFormat format = accept(clause, encoding, views, pretty);
                     if (format != null) {
                         return format;
@@ -107,7 +140,8 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
         }
         boolean indented = pretty || "1".equals(clause.parameters().get("pretty"));
         if (as == null) {
-            return new OutputFormat(encoding, View.PLAIN, "v1", indented);
+            boolean converts = clause.parameters().containsKey("g") || clause.parameters().containsKey("v");
+            return converts ? null : new OutputFormat(encoding, View.PLAIN, "v1", indented);
         }
         String version = clause.parameters().getOrDefault("v", "");
         if (!views || !"meta.k8s.io".equals(clause.parameters().get("g"))
@@ -119,7 +153,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
                     ? null
                     : new OutputFormat(encoding, View.TABLE, version, indented);
             case "PartialObjectMetadata", "PartialObjectMetadataList" -> new OutputFormat(encoding, View.METADATA,
-                    version, indented);
+                    version, indented, as.endsWith("List"));
             default -> null;
         };
     }

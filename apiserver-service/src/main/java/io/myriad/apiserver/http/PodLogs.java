@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http;
 
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.value.Timestamps;
 
 /** Requests for the log of a container: which ones are valid, and what clients are told when a kubelet refuses one. */
 final class PodLogs {
@@ -20,6 +22,13 @@ final class PodLogs {
 
     /** @throws StatusException when the query is no valid PodLogOptions */
     static void check(QueryParameters query, String pod) {
+        if (!query.text("sinceTime").isEmpty()) {
+            try {
+                Timestamps.parse(query.text("sinceTime"));
+            } catch (DateTimeException malformed) {
+                throw new StatusException(Status.badRequest("sinceTime: " + malformed.getMessage()));
+            }
+        }
         List<FieldError> errors = new ArrayList<>();
         Long tail = number(query, "tailLines");
         if (tail != null && tail < 0) {
@@ -27,7 +36,7 @@ final class PodLogs {
         }
         atLeastOne(query, "limitBytes", errors);
         if (query.has("sinceSeconds") && query.has("sinceTime")) {
-            errors.add(FieldError.forbidden("", "at most one of `sinceTime` or `sinceSeconds` may be specified"));
+            errors.add(FieldError.forbidden("[]", "at most one of `sinceTime` or `sinceSeconds` may be specified"));
         } else {
             atLeastOne(query, "sinceSeconds", errors);
         }
@@ -36,8 +45,7 @@ final class PodLogs {
             errors.add(FieldError.notSupported("stream", stream, STREAMS));
         }
         if (!stream.equals("All") && tail != null) {
-            errors.add(FieldError.forbidden("",
-                    "`tailLines` and specific `stream` are mutually exclusive for now"));
+            errors.add(FieldError.forbidden("[]", "`tailLines` and specific `stream` are mutually exclusive for now"));
         }
         if (!errors.isEmpty()) {
             throw new StatusException(Status.invalid(OPTIONS, pod, errors));

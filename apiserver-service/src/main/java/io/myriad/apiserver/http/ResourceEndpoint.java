@@ -16,6 +16,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Registry;
 import io.myriad.apiserver.registry.Result;
@@ -76,14 +77,20 @@ final class ResourceEndpoint {
                 "the server does not allow this method on the requested resource"));
     }
 
-    private static OutputFormat format(HttpCall call, ServedResource resource) {
-        OutputFormat format = OutputFormat.negotiate(call, !resource.custom(), true);
+    static OutputFormat format(HttpCall call, ServedResource resource) {
+        OutputFormat format = resource.custom()
+                ? OutputFormat.negotiateCustom(call)
+                : OutputFormat.negotiate(call, true, true);
         ResultWriter.checkTableOptions(call, format);
         return format;
     }
 
     private void get(HttpCall call, RequestInfo info, ServedResource resource) {
         OutputFormat format = format(call, resource);
+        if (call.query().flag("export")) {
+            throw new StatusException(
+                    Status.badRequest("the export parameter, deprecated since v1.14, is no longer supported"));
+        }
         results.write(call, registry.get(resource, info.namespace(), info.name(),
                 call.query().text("resourceVersion")), format);
     }
@@ -182,8 +189,8 @@ final class ResourceEndpoint {
         }
         String message = "the body of the request was in an unknown format - accepted media types include: "
                 + accepted.stream().map(PatchType::mediaType).collect(Collectors.joining(", "));
-        // As upstream, which rejects one that it knows elsewhere.
-        throw new StatusException(PatchType.STRATEGIC.mediaType().equals(mediaType)
+        // Upstream rejects the type in another place for custom resources, without details.
+        throw new StatusException(resource.custom()
                 ? Status.of(StatusReason.UNSUPPORTED_MEDIA_TYPE, message)
                 : StatusTree.general(StatusReason.UNSUPPORTED_MEDIA_TYPE, message));
     }
@@ -193,8 +200,7 @@ final class ResourceEndpoint {
         Warnings warnings = call.warnings();
         WriteRequest request = WriteParameters.parse(call, info, user, "DeleteOptions", false, warnings);
         ObjectNode body = deleteBody(call, resource, request);
-        Result result = registry.delete(resource, withDryRun(request, body),
-                WriteParameters.delete(call.query(), body));
+        Result result = registry.delete(resource, withDryRun(request, body), deleteOptions(call, resource, body));
         results.write(call, result, format);
     }
 
@@ -205,8 +211,18 @@ final class ResourceEndpoint {
         ObjectNode body = deleteBody(call, resource, request);
         ListParameters parameters = ListParameters.parse(call.query(), resource, info.namespace(), "", false);
         Result result = registry.deleteCollection(resource, parameters.list(), withDryRun(request, body),
-                WriteParameters.delete(call.query(), body));
+                deleteOptions(call, resource, body));
         results.write(call, result, format);
+    }
+
+    private static DeleteOptions deleteOptions(HttpCall call, ServedResource resource, @Nullable ObjectNode body) {
+        DeleteOptions options = WriteParameters.delete(call.query(), body);
+        if (resource.groupResource().equals("jobs.batch") && options.propagationPolicy() == null
+                && options.orphanDependents() == null) {
+            call.warnings().accept("child pods are preserved by default when jobs are deleted; set propagationPolicy="
+                    + "Background to remove them or set propagationPolicy=Orphan to suppress this warning");
+        }
+        return options;
     }
 
     /** The DeleteOptions of the body, or null; clients may send them in the group of the resource. */

@@ -69,6 +69,9 @@ final class ResultWriter {
     }
 
     void write(HttpCall call, Result result, OutputFormat format) {
+        if (!(result instanceof Result.Success)) {
+            format.requireFit(result instanceof Result.Listing);
+        }
         switch (result) {
             case Result.Listing listing -> lists.write(call, listing.resource(), listing.list(), format);
             case Result.Stored stored -> writeStored(call, stored, format);
@@ -171,8 +174,11 @@ final class ResultWriter {
                 if (tree.resource() == null) {
                     throw OutputFormat.notAcceptable(true);
                 }
-                ObjectNode metadata = JsonNodeFactory.instance.objectNode().put("resourceVersion",
-                        tree.object().path("metadata").path("resourceVersion").asString(""));
+                ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+                String version = tree.object().path("metadata").path("resourceVersion").asString("");
+                if (!version.isEmpty()) {
+                    metadata.put("resourceVersion", version);
+                }
                 respondTable(call, tree.code(), columns.of(tree.resource()), List.of(tree.object()), metadata, format);
             }
         }

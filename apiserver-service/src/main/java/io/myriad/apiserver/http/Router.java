@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http;
 
+import java.util.List;
 import java.util.Set;
 
 import io.myriad.api.GroupVersionResource;
@@ -57,7 +58,11 @@ final class Router {
             }
             throw notFound();
         }
-        Deprecations.warn(call, resource);
+        boolean custom = served != null && served.custom();
+        if (custom && !fitsScope(resource, info)) {
+            PlainText.notFound(call);
+            return;
+        }
         requireFit(resource, info);
         if (served != null && served.customKind() instanceof CustomKind kind && !kind.deprecationWarning().isEmpty()) {
             call.warnings().accept(kind.deprecationWarning());
@@ -68,13 +73,20 @@ final class Router {
         if (!info.subresource().isEmpty()) {
             Resource.Subresource subresource = resource.subresource(info.subresource());
             if (subresource == null) {
-                throw served != null && served.custom()
-                        ? new StatusException(Status.notFound(served.groupResource(), info.name()))
+                throw custom
+                        ? new StatusException(Status.notFound(name.groupResource(), info.name()))
                         : notFound();
+            }
+            if (custom && !subresource.verbs().contains(info.verb())) {
+                throw new StatusException(new Status(StatusReason.METHOD_NOT_ALLOWED.code(),
+                        StatusReason.METHOD_NOT_ALLOWED,
+                        info.verb() + " is not supported on resources of kind \"" + name.groupResource() + "\"",
+                        new Status.Details("", name.group(), name.resource(), "", List.of(), 0)));
             }
             if (!info.isProxied()) {
                 requireVerb(subresource.verbs(), info.verb());
             }
+            Deprecations.warn(call, resource);
             if (served != null && info.subresource().equals("status")) {
                 resources.serve(call, info, user, served);
             } else if (served != null) {
@@ -89,6 +101,7 @@ final class Router {
         if (call.method().equals("POST") && !info.name().isEmpty() || onObject && info.name().isEmpty()) {
             throw ResourceEndpoint.methodNotAllowed();
         }
+        Deprecations.warn(call, resource);
         if (served == null) {
             virtual.serve(call, info, user, resource);
         } else {
@@ -104,13 +117,18 @@ final class Router {
 
     /** Refuses a path that is none of the resource's: with a namespace where it has none, or without where it has. */
     private static void requireFit(Resource resource, RequestInfo info) {
-        if (!resource.namespaced() && !info.namespace().isEmpty()
-                || !info.rest().isEmpty() && !info.subresource().equals(PROXY)) {
+        if (!info.rest().isEmpty() && !info.subresource().equals(PROXY)) {
             throw notFound();
         }
-        if (resource.namespaced() && info.namespace().isEmpty() && !ACROSS_NAMESPACES.contains(info.verb())) {
-            throw info.name().isEmpty() ? ResourceEndpoint.methodNotAllowed() : notFound();
+        if (!fitsScope(resource, info)) {
+            throw resource.namespaced() && info.name().isEmpty() ? ResourceEndpoint.methodNotAllowed() : notFound();
         }
+    }
+
+    private static boolean fitsScope(Resource resource, RequestInfo info) {
+        return resource.namespaced()
+                ? !info.namespace().isEmpty() || ACROSS_NAMESPACES.contains(info.verb())
+                : info.namespace().isEmpty();
     }
 
     static StatusException notFound() {

@@ -100,6 +100,9 @@ final class Subresources implements SubresourceEndpoint {
 
     private ObjectNode admitConnection(HttpCall call, RequestInfo info, User user, ServedResource resource,
             Resource.Subresource subresource) {
+        if (call.query().has("dryRun")) {
+            throw new StatusException(Status.badRequest("dryRun is not supported"));
+        }
         GroupVersionKind kind = subresource.kind();
         ObjectNode options = ConnectOptions.read(call.query(), info.rest(), kind, type(kind));
         AdmissionPlugin.Attributes write = new AdmissionPlugin.Attributes(AdmissionPlugin.Operation.CONNECT,
@@ -175,8 +178,7 @@ final class Subresources implements SubresourceEndpoint {
         PatchType type = info.verb().equals("patch")
                 ? ResourceEndpoint.patchType(call, resource)
                 : null;
-        OutputFormat format = OutputFormat.negotiate(call, true, true);
-        ResultWriter.checkTableOptions(call, format);
+        OutputFormat format = ResourceEndpoint.format(call, resource);
         Warnings warnings = call.warnings();
         Result result;
         if (info.verb().equals("get")) {

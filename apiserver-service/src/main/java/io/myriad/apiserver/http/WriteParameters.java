@@ -38,7 +38,8 @@ final class WriteParameters {
             WarningRecorder warnings) {
         QueryParameters query = call.query();
         List<FieldError> errors = new ArrayList<>();
-        String manager = query.text("fieldManager");
+        boolean deletes = options.equals("DeleteOptions");
+        String manager = deletes ? "" : query.text("fieldManager");
         if (apply && manager.isEmpty()) {
             errors.add(FieldError.required("fieldManager", "is required for apply patch"));
         }
@@ -47,7 +48,7 @@ final class WriteParameters {
             errors.add(FieldError.forbidden("force", "may not be specified for non-apply patch"));
         }
         boolean dryRun = dryRun(query.all("dryRun"), errors);
-        String validation = query.text("fieldValidation");
+        String validation = deletes ? "" : query.text("fieldValidation");
         if (!VALIDATIONS.contains(validation)) {
             errors.add(FieldError.notSupported("fieldValidation", validation, VALIDATIONS));
         }
@@ -103,7 +104,7 @@ final class WriteParameters {
     private static @Nullable Long number(QueryParameters query, String name) {
         String text = query.text(name);
         try {
-            return text.isEmpty() ? null : Long.valueOf(text);
+            return query.has(name) ? Long.valueOf(text) : null;
         } catch (NumberFormatException malformed) {
             throw new StatusException(Status.badRequest(name + ": invalid number: \"" + text + "\""));
         }

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.kind;
 
 import java.math.BigInteger;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -84,6 +85,13 @@ final class Addresses {
     /** Why a text is no address; nothing for one. */
     static List<String> problems(String text) {
         return parse(text) == null ? List.of(NOT_IP) : List.of();
+    }
+
+    /** As {@link #problems}, for a field whose IP family matters. */
+    static List<String> unmappedProblems(String text) {
+        return isV6(text) && parse(text) instanceof Inet4Address
+                ? List.of("must not be an IPv4-mapped IPv6 address")
+                : problems(text);
     }
 
     /** A range, when there is any text. */

@@ -41,7 +41,8 @@ final class CertificateKinds {
                 Names.maskTrailingHyphen(prefix), check.at("spec").at("signerName").text())))
                 .updateRules((check, old) -> check.at("spec").at("signerName")
                         .unchanged(old.path("spec").path("signerName")))
-                .selectable(Map.of("spec.signerName", List.of("spec", "signerName"))).named(NameRule.PATH_SEGMENT);
+                .selectable(Map.of("spec.signerName", List.of("spec", "signerName"))).notSelectableByNamespace()
+                .named(NameRule.PATH_SEGMENT);
     }
 
     /** The bundles of a signer are named after it. */

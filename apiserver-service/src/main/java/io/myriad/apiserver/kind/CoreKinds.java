@@ -216,7 +216,7 @@ final class CoreKinds {
                     }
                     return texts;
                 })
-                .selectable(Map.of("spec.unschedulable", List.of("spec", "unschedulable")));
+                .selectable(Map.of("spec.unschedulable", List.of("spec", "unschedulable"))).notSelectableByNamespace();
     }
 
     private static void node(Check check) {

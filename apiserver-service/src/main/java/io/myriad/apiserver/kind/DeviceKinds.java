@@ -158,7 +158,8 @@ final class DeviceKinds {
                             : List.of("spec.driver: driver names should be lowercase; \"" + driver
                                     + "\" contains uppercase characters");
                 }).selectable(Map.of("spec.nodeName", List.of("spec", "nodeName"), "spec.driver",
-                        List.of("spec", "driver"), "spec.pool.name", List.of("spec", "pool", "name")));
+                        List.of("spec", "driver"), "spec.pool.name", List.of("spec", "pool", "name")))
+                .notSelectableByNamespace();
     }
 
     private static void dropSliceFeatures(ObjectNode slice) {

@@ -70,7 +70,7 @@ final class ServiceValidation {
         for (int i = headless ? 1 : 0; i < addresses.size(); i++) {
             // What was taken once is taken again.
             broken |= !before.contains(addresses.item(i).value())
-                    && !addresses.item(i).matches(Addresses::problems).passed();
+                    && !addresses.item(i).matches(Addresses::unmappedProblems).passed();
         }
         if (addresses.size() > FAMILIES) {
             addresses.fresh().invalid("may only hold up to 2 values");
@@ -121,8 +121,11 @@ final class ServiceValidation {
         JsonNode before = old.path(list);
         for (int i = 0; i < Math.min(before.size(), Math.max(1, values.size())); i++) {
             if (!values.item(i).value().equals(before.path(i))) {
-                // Upstream reports every changed family at the first index.
+                // Upstream reports changed families once, at the first index.
                 values.item(list.equals("ipFamilies") ? 0 : i).fresh().invalid(ONCE);
+                if (list.equals("ipFamilies")) {
+                    break;
+                }
             }
         }
         if (values.size() == 1 && before.size() > 1 && !spec.at("ipFamilyPolicy").is(ServiceFamilies.SINGLE_STACK)) {

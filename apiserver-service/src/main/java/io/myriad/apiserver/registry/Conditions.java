@@ -30,8 +30,8 @@ final class Conditions {
         return condition != null && condition.path("status").asString("").equals("True");
     }
 
-    /** Sets a condition; its transition time changes only with its status. */
-    static void set(ObjectNode object, String type, String status, String reason, String message, Instant now) {
+    /** Sets a condition and returns it; its transition time changes only with its status. */
+    static ObjectNode set(ObjectNode object, String type, String status, String reason, String message, Instant now) {
         ObjectNode condition = find(object, type);
         if (condition == null) {
             ObjectNode parent = object.withObjectProperty("status");
@@ -45,6 +45,7 @@ final class Conditions {
         condition.put("status", status);
         put(condition, "reason", reason);
         put(condition, "message", message);
+        return condition;
     }
 
     private static void put(ObjectNode condition, String field, String value) {

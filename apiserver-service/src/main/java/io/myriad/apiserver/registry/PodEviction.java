@@ -174,7 +174,8 @@ public final class PodEviction {
             status.withObjectProperty("disruptedPods").put(request.name(),
                     Timestamps.format(registry.writes().now()));
             if (allowed == 1) {
-                Conditions.set(budget, "DisruptionAllowed", "False", "InsufficientPods", "", registry.writes().now());
+                Conditions.set(budget, "DisruptionAllowed", "False", "InsufficientPods", "", registry.writes().now())
+                        .put("observedGeneration", status.path("observedGeneration").longValue(0));
             }
         });
     }

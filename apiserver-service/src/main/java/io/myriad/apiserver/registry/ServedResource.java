@@ -98,7 +98,7 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
     public Map<String, String> selectableFields() {
         Set<String> fields = new TreeSet<>(strategy.selectableFields().keySet());
         fields.add("metadata.name");
-        if (strategy.selectableByNamespace()) {
+        if (custom() ? resource.namespaced() : strategy.selectableByNamespace()) {
             fields.add("metadata.namespace");
         }
         Conversion conversion = form.conversion();
@@ -107,6 +107,9 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
             names.putAll(conversion.selectableFields(fields));
         } else {
             fields.forEach(field -> names.put(field, field));
+        }
+        if (groupResource().equals("pods")) {
+            names.put("spec.host", "spec.nodeName"); // its former name
         }
         return names;
     }

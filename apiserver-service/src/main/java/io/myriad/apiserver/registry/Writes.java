@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.CodecLimits;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.apiserver.admission.AdmissionChain;
@@ -25,6 +26,9 @@ final class Writes {
     private static final String SUFFIX_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int SUFFIX_LENGTH = 5;
     private static final int MAX_GENERATED_PREFIX = 63 - SUFFIX_LENGTH;
+
+    /** Stored objects must remain readable, also inside a list, a table or an AdmissionReview. */
+    private static final int MAX_DEPTH = CodecLimits.MAX_DEPTH - 10;
 
     private final AdmissionChain admission;
     private final FieldOwnership ownership;
@@ -127,6 +131,10 @@ final class Writes {
             List<FieldError> kindErrors) {
         List<FieldError> errors = new ArrayList<>(metadataErrors);
         errors.addAll(kindErrors);
+        if (isDeeperThan(object, MAX_DEPTH)) {
+            errors.add(FieldError.forbidden("<nil>",
+                    "the object with its managed fields exceeds the max depth of " + MAX_DEPTH));
+        }
         if (!errors.isEmpty()) {
             throw new StatusException(Status.invalid(resource.form().storedKind(), Metadata.of(object).name(), errors));
         }
@@ -151,5 +159,14 @@ final class Writes {
             }
         });
         return copy;
+    }
+
+    private static boolean isDeeperThan(JsonNode container, int levels) {
+        for (JsonNode element : container) {
+            if (element.isContainer() && (levels == 1 || isDeeperThan(element, levels - 1))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -22,6 +22,7 @@ import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.authorization.NodeAuthorizer;
 
 /** Answers access reviews, SelfSubjectReview and TokenReview. */
 public final class Reviews {
@@ -134,7 +135,11 @@ public final class Reviews {
         ObjectNode status = review.putObject("status");
         ArrayNode resources = status.putArray("resourceRules");
         ArrayNode paths = status.putArray("nonResourceRules");
-        status.put("incomplete", false);
+        boolean isNode = NodeAuthorizer.nodeName(user) != null;
+        status.put("incomplete", isNode);
+        if (isNode) {
+            status.put("evaluationError", "node authorizer does not support user rule resolution");
+        }
         // Rules that several bindings give are said once.
         for (Authorizer.Rule rule : new LinkedHashSet<>(authorizer.rulesFor(user, namespace))) {
             if (!rule.resources().isEmpty()) {

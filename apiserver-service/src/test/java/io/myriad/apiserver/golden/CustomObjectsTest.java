@@ -12,6 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.testing.Await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Objects of custom resources whose definitions change, or that are written in several ways; the answers are those of the real server v1.37.2. */
@@ -238,5 +240,46 @@ class CustomObjectsTest {
         assertThat(send("POST", things(group, "v1"), thing(group, "v1", "y", "{}")).code()).isEqualTo(403);
         assertThat(send("PATCH", things(group, "v1") + "/x", MERGE, "{\"metadata\": {\"finalizers\": null}}").code())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void theMetricsOfADeletedDefinitionAreRemoved() throws Exception {
+        String group = define(version("v1", true, spec(""), ""));
+        send("POST", things(group, "v1"), thing(group, "v1", "x", "{}"));
+        get(things(group, "v1") + "?watch=true&timeoutSeconds=1");
+        assertThat(get("/metrics").message()).contains("group=\"" + group + "\"");
+
+        send("DELETE", DEFINITIONS + "/things." + group, "");
+
+        Await.until("no series names the group", () -> !get("/metrics").message().contains(group));
+    }
+
+    @Test
+    void metadataIsWatchedInProtobuf() throws Exception {
+        String group = define(version("v1", true, spec(""), ""));
+        send("POST", things(group, "v1"), thing(group, "v1", "watched", "{}"));
+
+        GoldenClient.Answer answer = server.client().stream(things(group, "v1") + "?watch=true&timeoutSeconds=1",
+                Map.of("Accept", "application/vnd.kubernetes.protobuf;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"));
+
+        assertThat(answer.header("Content-Type")).isEqualTo("application/vnd.kubernetes.protobuf;stream=watch");
+        assertThat(new String(answer.body(), StandardCharsets.ISO_8859_1)).contains("ADDED", "PartialObjectMetadata",
+                "watched");
+    }
+
+    @Test
+    void patchesAtTheDepthLimitGetAStatus() throws Exception {
+        String group = define(version("v1", true, """
+                {"type": "object", "x-kubernetes-preserve-unknown-fields": true}""", ""));
+        send("POST", things(group, "v1"), thing(group, "v1", "x", "{}"));
+        for (int depth = 240; depth <= 252; depth++) {
+            String chain = "{\"a\":".repeat(depth) + "1" + "}".repeat(depth);
+            Reply patched = send("PATCH", things(group, "v1") + "/x", "application/json-patch+json", """
+                    [{"op": "add", "path": "/spec", "value": %s}, {"op": "copy", "from": "/spec", "path": "/spec%s"}]"""
+                    .formatted(chain, "/a".repeat(depth)));
+            assertThat(patched.code()).as("depth %d", depth).isIn(200, 422);
+        }
+        assertThat(get(things(group, "v1")).code()).isEqualTo(200);
+        assertThat(send("DELETE", things(group, "v1") + "/x", "").code()).isEqualTo(200);
     }
 }

@@ -46,7 +46,8 @@ class GoldenReplayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"defaulting", "validation", "updates", "rules", "patch", "apply", "custom", "semantics"})
+    @ValueSource(strings = {"defaulting", "validation", "updates", "rules", "patch", "apply", "custom", "semantics",
+            "requests"})
     void answersLikeTheRealServer(String file) throws Exception {
         Map<String, String> listed = listed(file);
         Map<Boolean, List<JsonNode>> cases = cases(file).stream()

@@ -52,6 +52,10 @@ final class GoldenServer implements AutoCloseable {
     }
 
     static GoldenServer start() throws IOException, GeneralSecurityException {
+        return start("10.0.0.0/16");
+    }
+
+    static GoldenServer start(String serviceRanges) throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("golden");
         CertificateAuthority authority = CertificateAuthority.create("golden-ca", InstantSource.system());
         Pem.writePublic(directory.resolve("ca.crt"), Pem.encode(authority.credential().certificate()));
@@ -78,7 +82,7 @@ final class GoldenServer implements AutoCloseable {
                 directory.resolve("ca.crt").toString(), "--authorization-mode", "Node,RBAC",
                 "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file",
                 directory.resolve("sa.pub").toString(), "--service-account-signing-key-file",
-                directory.resolve("sa.key").toString(), "--service-cluster-ip-range", "10.0.0.0/16",
+                directory.resolve("sa.key").toString(), "--service-cluster-ip-range", serviceRanges,
                 "--allow-privileged", "--management-port", "0");
         URI url = URI.create("https://127.0.0.1:" + port);
         Credential admin = authority.issueClient("admin", List.of("system:masters"));
