@@ -21,7 +21,7 @@ export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -mod=mod" CGO_ENABLED=0
 certificates=$(go list -m -f '{{.Dir}}' go.etcd.io/etcd/tests/v3)/fixtures
 cat > bin/etcd << LAUNCHER
 #!/usr/bin/env bash
-exec "$work/assets/etcd" "\$@"
+MYRIAD_SEPARATE=true exec "$work/assets/etcd" "\$@"
 LAUNCHER
 chmod +x bin/etcd
 ln -sf "$home/bin/etcdctl" "$home/bin/etcdutl" bin/

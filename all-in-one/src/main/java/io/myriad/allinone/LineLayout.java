@@ -9,6 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 
+import io.myriad.files.ControlCharacters;
+
 /**
  * One line per event: time (UTC), level, service, last part of the logger's name, message. What an exception adds follows
  * in lines that begin with a tab, so that a reader can tell them from events.
@@ -34,7 +36,7 @@ final class LineLayout extends LayoutBase<ILoggingEvent> {
                     .append(ThrowableProxyUtil.asString(event.getThrowableProxy()).strip().replace("\n", "\n\t"))
                     .append('\n');
         }
-        return line.toString();
+        return ControlCharacters.escapeWithinLines(line.toString());
     }
 
     private static void append(StringBuilder line, String text, int width) {

@@ -21,6 +21,11 @@ final class LineLayoutTest {
     }
 
     @Test
+    void escapesWhatATerminalWouldObey() {
+        assertThat(line("io.myriad.store.Log", "a\u001b[2J\rb", null)).endsWith("Log: a\\x1b[2J\\x0db\n");
+    }
+
+    @Test
     void indentsWhatAnExceptionAdds() {
         assertThat(line("io.myriad.hollow.Kubelet", "failed", new IllegalStateException("why")).lines())
                 .startsWith("2026-11-24T10:00:00.005Z WARN  hollow-nodes Kubelet: failed",

@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.Settings;
+import io.myriad.cli.kubeconfig.KubeconfigFile;
 
 /** {@code bench fill} and the others that load one server. The load comes from a process of its own, which has more memory and the services' libraries. */
 final class BenchCommand implements Action {
@@ -24,13 +26,15 @@ final class BenchCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
-        if (!Files.exists(kubeconfig)) {
-            throw new UserError(kubeconfig + " does not exist. Choose a cluster with --kubeconfig FILE, or create one: "
-                    + "myriad create cluster");
+        List<Path> kubeconfig = KubeconfigFile.sources(Commands.file(arguments, Commands.KUBECONFIG),
+                session.environment());
+        if (!Files.exists(kubeconfig.getFirst())) {
+            throw new UserError(
+                    kubeconfig.getFirst() + " does not exist. Choose a cluster with --kubeconfig FILE, or create one: "
+                            + "myriad create cluster");
         }
         Map<String, String> settings = settings(load, arguments);
-        settings.put(Settings.KUBECONFIG, kubeconfig.toString());
+        settings.put(Settings.KUBECONFIG, kubeconfig.stream().map(Path::toString).collect(Collectors.joining("\n")));
         if (load == Load.KUBECTL) {
             settings.put(Settings.KUBECTL, program(arguments, Commands.KUBECTL, session).toString());
         }

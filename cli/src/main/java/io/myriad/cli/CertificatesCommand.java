@@ -1,6 +1,8 @@
 package io.myriad.cli;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.settings.Setting;
+import io.myriad.files.ControlCharacters;
 
 /**
  * {@code certificates DIR}: the certificates of a cluster whose services somebody else starts. What is there already
@@ -27,19 +30,22 @@ final class CertificatesCommand implements Action {
     private static final String SERVICE_ACCOUNT_VARIABLE = "MYRIAD_SERVICE_ACCOUNT";
     private static final int PORT_MAX = 65_535;
     private static final Pattern ENDPOINT = Pattern.compile("(.+):(\\d{1,5})");
+    private static final Pattern HOST = Pattern.compile("[-\\w.:*]+");
     private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         String endpoint = arguments.matchedOptionValue(Commands.ENDPOINT, "");
         List<String> hosts = arguments.matchedOptionValue(Commands.HOST, List.of());
+        hosts.forEach(CertificatesCommand::checkHost);
         List<String> apiServerHosts = new ArrayList<>(hosts);
         if (!endpoint.isEmpty()) {
             apiServerHosts.add(address(endpoint));
         }
         String secretName = arguments.matchedOptionValue(Commands.SECRET, "");
         Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath().normalize();
-        Pki.Request request = new Pki.Request(hosts, apiServerHosts, arguments.matchedOptionValue(Commands.SERVER, ""),
+        Pki.Request request = new Pki.Request(hosts, apiServerHosts,
+                server(arguments.matchedOptionValue(Commands.SERVER, "")),
                 "myriad-" + Commands.clusterName(arguments, session));
         Optional<SecretFiles> secret = secretName.isEmpty()
                 ? Optional.empty()
@@ -58,6 +64,28 @@ final class CertificatesCommand implements Action {
         }
         session.terminal().err().println("Certificates and kubeconfig files are in "
                 + (secret.isPresent() ? "the Secret " + secretName : directory));
+    }
+
+    /** The URL goes into kubeconfig files and JSON as it is. */
+    private static String server(String url) {
+        try {
+            URI parsed = new URI(url);
+            if (List.of("https", "http").contains(String.valueOf(parsed.getScheme()))
+                    && parsed.getRawAuthority() != null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // The same complaint as for another scheme.
+        }
+        throw new UserError(Commands.SERVER + ": '" + ControlCharacters.escape(url)
+                + "' is not valid: must be a URL, such as https://apiserver:6443");
+    }
+
+    private static void checkHost(String host) {
+        if (!HOST.matcher(host).matches()) {
+            throw new UserError(Commands.HOST + ": '" + ControlCharacters.escape(host)
+                    + "' is not valid: must be a DNS name or an IP address");
+        }
     }
 
     /** The address of an endpoint. It is no name: pods find the API server there through the Service {@code kubernetes}. */

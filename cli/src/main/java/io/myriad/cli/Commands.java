@@ -101,7 +101,10 @@ final class Commands {
         root.addSubcommand("completion",
                 command(new CompletionCommand(), "Print a shell completion script.")
                         .addPositional(positional("SHELL", "bash, zsh or fish")));
-        root.addSubcommand("train", train());
+        root.addSubcommand("train", hidden(new TrainCommand(),
+                "Run a cluster through its life cycle while the JVM records its AOT cache."));
+        root.addSubcommand("prepare-test",
+                hidden(new PrepareTestCommand(), "Write the files for the controllers and nodes of a test."));
         root.addOption(OptionSpec.builder("--version").versionHelp(true).description("print the version").build());
         EXAMPLES.forEach((name, examples) -> example(root, name, examples));
         return new CommandLine(root).setPosixClusteredShortOptionsAllowed(false);
@@ -233,7 +236,7 @@ final class Commands {
 
     private static CommandSpec exportAssets() {
         return command(new ExportAssetsCommand(),
-                "Write programs named 'etcd' and 'kube-apiserver', as envtest expects them in KUBEBUILDER_ASSETS.")
+                "Write programs named 'etcd' and 'kube-apiserver', and a link to kubectl, as envtest expects them in KUBEBUILDER_ASSETS.")
                 .addPositional(positional("DIR", "the output directory"));
     }
 
@@ -265,7 +268,7 @@ final class Commands {
                             .description("the cluster: the current context of this file ("
                                     + (load == Load.COMPARE
                                             ? "a new cluster"
-                                            : "the first file of $KUBECONFIG that exists, or ~/.kube/config")
+                                            : "the files of $KUBECONFIG, merged, or ~/.kube/config")
                                     + ")")
                             .build())
                     .addOption(flag(YES, "do not ask before a server that is not on this machine is loaded"))
@@ -296,9 +299,8 @@ final class Commands {
                         .build());
     }
 
-    private static CommandSpec train() {
-        CommandSpec spec = command(new TrainCommand(),
-                "Run a cluster through its life cycle while the JVM records its AOT cache.")
+    private static CommandSpec hidden(Action action, String description) {
+        CommandSpec spec = command(action, description)
                 .addPositional(positional("DIR", "the output directory"));
         spec.usageMessage().hidden(true);
         return spec;

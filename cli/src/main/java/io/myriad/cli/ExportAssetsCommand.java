@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
@@ -16,6 +16,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.process.Supervisor;
+import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -29,12 +30,27 @@ final class ExportAssetsCommand implements Action {
         Path directory = Files.createDirectories(Path.of(Commands.argument(arguments)).toAbsolutePath());
         JavaCommand java = session.java().get();
         for (Map.Entry<String, ServiceKind> program : PROGRAMS.entrySet()) {
-            Path file = directory.resolve(program.getKey());
-            Files.writeString(file, launcher(program.getKey(), program.getValue(), java));
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+            TextFile.replace(directory.resolve(program.getKey()), launcher(program.getKey(), program.getValue(), java),
+                    "rwxr-xr-x");
         }
+        linkKubectl(directory.resolve("kubectl"), session);
         session.terminal().err()
                 .println("To use them: export KUBEBUILDER_ASSETS=" + Supervisor.shellWord(directory.toString()));
+    }
+
+    /** Some tools refuse a directory without it. One that is there stays. */
+    private static void linkKubectl(Path link, Session session) throws IOException {
+        if (Files.exists(link)) {
+            return;
+        }
+        Optional<Path> kubectl = session.findOnPath("kubectl");
+        if (kubectl.isEmpty()) {
+            session.terminal().err()
+                    .println("kubectl was not found on the PATH. If your tests need it, install it and export again.");
+            return;
+        }
+        Files.deleteIfExists(link); // a link whose target is gone
+        Files.createSymbolicLink(link, kubectl.get().toAbsolutePath());
     }
 
     /** The flags of the JVM are in the program's hands: those of a small process fit a test, not a store of a million keys. The heap may take a quarter of the machine, as Java has it. */
@@ -66,13 +82,17 @@ final class ExportAssetsCommand implements Action {
                 run() {
                   exec %5$s "$@"
                 }
+                myriad() {
+                  %9$s "$@"
+                }
 
                 %6$s
                 %7$s "$@"
                 exec %5$s %8$s "$@"
                 """.formatted(kind.key(), program, Supervisor.shellWord(java.build().resolve("used").toString()),
                 Supervisor.shellWord(java.build().resolve("text").resolve(program + " --help").toString()), command,
-                tests, kind == ServiceKind.STORE ? "host_store" : "join_store", shellWords(arguments));
+                tests, kind == ServiceKind.STORE ? "host_store" : "join_store", shellWords(arguments),
+                shellWords(java.ofCommand()));
     }
 
     private static String shellWords(List<String> words) {

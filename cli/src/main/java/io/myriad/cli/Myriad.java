@@ -12,6 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 
 /** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; {@code bench} has more. */
@@ -96,7 +97,7 @@ public final class Myriad {
         if (isInterruption(cause)) {
             return INTERRUPTED; // Whoever did it knows.
         }
-        session.terminal().err().println("myriad: " + message);
+        session.terminal().err().println("myriad: " + ControlCharacters.escapeWithinLines(message));
         if (session.environment().containsKey("MYRIAD_DEBUG")) {
             cause.printStackTrace(session.terminal().err());
         }

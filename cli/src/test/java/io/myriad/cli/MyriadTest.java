@@ -90,7 +90,7 @@ final class MyriadTest {
                 "kubectl get nodes --context myriad-myriad");
         assertThat(Files.readString(kubeconfig)).contains("current-context: myriad-myriad", "name: work");
         assertThat(output("get", "clusters")).isEqualTo("myriad\n");
-        assertThat(output("get", "kubeconfig")).contains("server: https://127.0.0.1:");
+        assertThat(output("get", "kubeconfig")).contains("server: https://127.0.0.1:", "namespace: default");
         assertThat(output("status")).contains("Cluster myriad: running", "hollow-nodes", "ready", "all-in-one", " MiB");
         assertThat(output("status", "-o", "json")).contains("\"name\": \"apiserver\"", "\"ready\": true",
                 "\"supervisorPid\": ");
@@ -524,8 +524,15 @@ final class MyriadTest {
     void writesLaunchersForOtherTools() throws Exception {
         Path assets = directory.resolve("it's assets");
 
+        Path kubectl = Files.createSymbolicLink(directory.resolve("kubectl"), Path.of("/bin/sh"));
+        environment.put("PATH", directory.toString());
+        Path real = Files.writeString(directory.resolve("etcd"), "the real one");
+        Files.createSymbolicLink(Files.createDirectories(assets).resolve("etcd"), real);
+
         assertThat(myriad("export", "assets", assets.toString())).as(err()).isZero();
 
+        assertThat(Files.readSymbolicLink(assets.resolve("kubectl"))).isEqualTo(kubectl);
+        assertThat(real).hasContent("the real one");
         assertThat(assets.resolve("etcd")).isExecutable().content()
                 .contains("io.myriad.store.StoreApplication' \"$@\"").contains("${MYRIAD_JVM_FLAGS-");
         assertThat(assets.resolve("kube-apiserver")).isExecutable().content()
@@ -542,6 +549,8 @@ final class MyriadTest {
 
         assertThat(certificates.resolve("admin.conf")).content().contains("server: https://apiserver:6443");
         assertThat(certificates.resolve("etcd/server.crt")).exists();
+        assertThat(complaint("certificates", certificates.toString(), "--server", "https://a\n    proxy-url: b"))
+                .startsWith("myriad: --server: 'https://a\\x0a    proxy-url: b' is not valid");
         assertThat(certificates.resolve(BootstrapObjects.FILE)).content().contains("server: https://apiserver:6443");
     }
 

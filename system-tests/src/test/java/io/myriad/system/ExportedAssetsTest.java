@@ -51,6 +51,10 @@ class ExportedAssetsTest {
                         () -> client.serviceAccounts().inNamespace("default").withName("default").get() != null);
                 Web.create(client, 2);
                 Web.awaitAvailable(client, 2);
+                assertThat(client.storage().v1().storageClasses().withName("standard").get()).isNotNull();
+                assertThat(client.pods().inNamespace("default")
+                        .withName(Web.pods(client).getFirst().getMetadata().getName()).getLog())
+                        .isNotEmpty();
                 assertThat(apiserver.isAlive()).isTrue();
             }
             assertThat(etcd.isAlive()).as("the store is still there when its API server has gone").isTrue();
@@ -60,6 +64,30 @@ class ExportedAssetsTest {
                 awaitApi(client, apiserver);
                 assertThat(client.apps().deployments().inNamespace("default").withName("web").get())
                         .as("what the one before has stored").isNotNull();
+            }
+        }
+    }
+
+    @Test
+    void takeFlagsAndValuesAsSeparateWordsAndShareAProcess() throws Exception {
+        String store = "http://127.0.0.1:" + FreePorts.one();
+        int port = FreePorts.one();
+        try (Running etcd = new Program(assets.resolve("etcd"), directory, variables(Map.of())).start(
+                directory.resolve("words.log"),
+                "--data-dir", "words", "--listen-client-urls", store, "--advertise-client-urls", store,
+                "--listen-peer-urls", "http://127.0.0.1:" + FreePorts.one())) {
+            Await.until("the store serves", PATIENCE, () -> etcd.output().contains("ready to serve client requests"));
+            try (Running apiserver = new Program(assets.resolve("kube-apiserver"), directory,
+                    variables(Map.of("MYRIAD_CONTROLLERS", "serviceaccount")))
+                    .start(directory.resolve("words-apiserver.log"), "--etcd-servers", store, "--bind-address",
+                            "127.0.0.1", "--secure-port", Integer.toString(port),
+                            "--cert-dir", "words-certificates", "--token-auth-file", "tokens",
+                            "--service-cluster-ip-range", "10.0.0.0/24");
+                    KubernetesClient client = client(port)) {
+                Await.until("the controller has made the default service account", PATIENCE,
+                        () -> client.serviceAccounts().inNamespace("default").withName("default").get() != null);
+                assertThat(etcd.output()).contains(" apiserver ");
+                assertThat(apiserver.output()).isEmpty();
             }
         }
     }

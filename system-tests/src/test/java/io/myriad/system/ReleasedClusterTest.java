@@ -41,6 +41,7 @@ class ReleasedClusterTest {
         myriad.run("start", "--name", NAME);
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(myriad.run("get", "kubeconfig", "--name", NAME))).build()) {
+            assertThat(client.getNamespace()).isEqualTo("default");
             Map<String, String> uids = new TreeMap<>();
             note(uids, client.apps().deployments().inNamespace(NAMESPACE).withName("web").get());
             note(uids, client.services().inNamespace(NAMESPACE).withName("web").get());

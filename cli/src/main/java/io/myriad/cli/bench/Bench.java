@@ -93,6 +93,6 @@ public final class Bench {
     }
 
     private Target target(String kubeconfig) throws IOException {
-        return Target.of(settings.file(kubeconfig), consent, new SecureRandom());
+        return Target.of(settings.files(kubeconfig), consent, new SecureRandom());
     }
 }

@@ -1,10 +1,12 @@
 package io.myriad.cli.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import io.myriad.cli.UserError;
 import io.myriad.cli.terminal.Progress;
@@ -30,9 +32,12 @@ final class KubectlLoad implements LoadGenerator {
         return figures;
     }
 
-    private static void getPods(Path kubectl, Path kubeconfig) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(kubectl.toString(), "--kubeconfig=" + kubeconfig, "get", "pods",
-                "--all-namespaces").inheritIO().redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+    private static void getPods(Path kubectl, List<Path> kubeconfig) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(kubectl.toString(), "get", "pods", "--all-namespaces").inheritIO()
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put("KUBECONFIG",
+                kubeconfig.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        Process process = builder.start();
         try {
             int exitCode = process.waitFor();
             if (exitCode != 0) {

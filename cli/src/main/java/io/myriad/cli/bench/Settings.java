@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** What one run is to do. The command has checked it and passes it on as arguments {@code NAME=VALUE}. */
 public final class Settings {
-    /** Who is loaded: a kubeconfig file. */
+    /** Who is loaded: kubeconfig files, one a line. */
     public static final String KUBECONFIG = "kubeconfig";
     /** The kubeconfig file of the server that it is compared with. */
     public static final String PEER = "peer";
@@ -82,6 +82,10 @@ public final class Settings {
 
     Path file(String name) {
         return Path.of(others.getOrDefault(name, ""));
+    }
+
+    List<Path> files(String name) {
+        return others.getOrDefault(name, "").lines().map(Path::of).toList();
     }
 
     /** The loads of a comparison. */

@@ -23,12 +23,12 @@ final class Target implements AutoCloseable {
     /** Servers accept a hundred on a connection. */
     private static final int STREAMS_PER_CONNECTION = 90;
 
-    private final Path kubeconfig;
+    private final List<Path> kubeconfig;
     private final KubeConfig config;
     private final RandomGenerator random;
     private final ApiClient client;
 
-    private Target(Path kubeconfig, KubeConfig config, RandomGenerator random) {
+    private Target(List<Path> kubeconfig, KubeConfig config, RandomGenerator random) {
         this.kubeconfig = kubeconfig;
         this.config = config;
         this.random = random;
@@ -36,7 +36,7 @@ final class Target implements AutoCloseable {
     }
 
     /** The server of a kubeconfig's current context. Nothing is sent to it before the user has agreed. */
-    static Target of(Path kubeconfig, Consent consent, RandomGenerator random) throws IOException {
+    static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
         KubeConfig config;
         try {
             config = KubeConfig.read(kubeconfig);
@@ -51,7 +51,7 @@ final class Target implements AutoCloseable {
         return config.server();
     }
 
-    Path kubeconfig() {
+    List<Path> kubeconfig() {
         return kubeconfig;
     }
 

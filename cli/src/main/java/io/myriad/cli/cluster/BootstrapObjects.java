@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 import io.myriad.files.TextFile;
 
@@ -35,16 +37,32 @@ public final class BootstrapObjects {
      */
     public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update)
             throws IOException {
+        byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
+        TextFile.replace(file, template()
+                .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
+                .replace("$SERVICE_RANGE", services.text())
+                .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
+                .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update)));
+    }
+
+    /** The same with the default StorageClass and its driver only. */
+    public static void writeStorage(Path file) throws IOException {
+        writeMatching(file, "\"apiVersion\":\"storage.k8s.io/");
+    }
+
+    /** The same with only the binding that lets the API server use kubelets. */
+    public static void writeKubeletAccess(Path file) throws IOException {
+        writeMatching(file, "\"myriad:kubelet-client\"");
+    }
+
+    private static void writeMatching(Path file, String text) throws IOException {
+        TextFile.replace(file,
+                template().lines().filter(line -> line.contains(text)).collect(Collectors.joining("\n", "", "\n")));
+    }
+
+    private static String template() throws IOException {
         try (InputStream resource = BootstrapObjects.class.getResourceAsStream(FILE)) {
-            if (resource == null) {
-                throw new IllegalStateException(FILE + " is not on the class path");
-            }
-            byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
-            TextFile.replace(file, new String(resource.readAllBytes(), UTF_8)
-                    .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
-                    .replace("$SERVICE_RANGE", services.text())
-                    .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
-                    .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update)));
+            return new String(Objects.requireNonNull(resource, FILE).readAllBytes(), UTF_8);
         }
     }
 }

@@ -92,6 +92,11 @@ public record JavaCommand(Path java, Path build) {
         return "@" + build.resolve("services.jvmargs");
     }
 
+    /** The {@code myriad} command of this build, without its arguments. */
+    public List<String> ofCommand() {
+        return List.of(java.toString(), "@" + build.resolve("cli.jvmargs"), "io.myriad.cli.Myriad");
+    }
+
     /** The program with this build's flags and further ones, without a main class. */
     public List<String> start(List<String> jvmFlags) {
         List<String> command = new ArrayList<>(List.of(java.toString(), flagsFile()));

@@ -223,6 +223,12 @@ public record Pki(Path directory) {
             Credential user = authority.issueUser(keys.keys(), Identity.ADMIN.commonName, Identity.ADMIN.groups);
             write(Identity.ADMIN, user, authority, request);
         }
+        // Earlier releases wrote no namespace, without which fabric8's client has none.
+        String cluster = "    cluster: " + request.contextName() + "\n";
+        String text = Files.readString(kubeconfig(Identity.ADMIN));
+        if (!text.contains("namespace:") && text.contains(cluster)) {
+            Pem.writeSecret(kubeconfig(Identity.ADMIN), text.replace(cluster, cluster + "    namespace: default\n"));
+        }
     }
 
     private CertificateAuthority ensure(Authority authority, InstantSource clock) throws IOException {
@@ -325,6 +331,7 @@ public record Pki(Path directory) {
                 - name: %1$s
                   context:
                     cluster: %1$s
+                    namespace: default
                     user: %1$s
                 users:
                 - name: %1$s

@@ -71,7 +71,7 @@ public record Ports(Map<String, Integer> numbers) {
     }
 
     /** So many ports of the loopback interface that nobody uses now. */
-    static List<Integer> free(int count, RandomGenerator random) {
+    public static List<Integer> free(int count, RandomGenerator random) {
         Set<Integer> occupied = new TreeSet<>();
         return IntStream.range(0, count).mapToObj(any -> choose(Cluster.ADDRESS, occupied, random)).toList();
     }

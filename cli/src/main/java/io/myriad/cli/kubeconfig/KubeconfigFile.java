@@ -68,12 +68,22 @@ public final class KubeconfigFile {
      *            the environment's variables
      */
     public static Path choose(Optional<Path> flag, Map<String, String> environment) {
-        List<Path> named = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
-                .filter(name -> !name.isEmpty()).map(Path::of).toList();
+        List<Path> named = named(environment);
         return flag.or(() -> named.stream().filter(Files::exists).findFirst())
                 .or(() -> named.stream().reduce((first, second) -> second))
                 .orElseGet(() -> Path.of(System.getProperty("user.home"), ".kube", "config"))
                 .toAbsolutePath();
+    }
+
+    /** The files that kubectl would read and merge: the flag's, else those of {@code KUBECONFIG} that exist, else as {@link #choose}. */
+    public static List<Path> sources(Optional<Path> flag, Map<String, String> environment) {
+        List<Path> existing = named(environment).stream().filter(Files::exists).map(Path::toAbsolutePath).toList();
+        return flag.isPresent() || existing.isEmpty() ? List.of(choose(flag, environment)) : existing;
+    }
+
+    private static List<Path> named(Map<String, String> environment) {
+        return Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+                .filter(name -> !name.isEmpty()).map(Path::of).toList();
     }
 
     /**

@@ -2,6 +2,9 @@ package io.myriad.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+
+import io.myriad.files.ControlCharacters;
 
 /** Columns of text, as wide as their widest cell and three blanks apart, as kubectl prints them. */
 public final class TextTable {
@@ -16,7 +19,7 @@ public final class TextTable {
 
     /** Adds a row. */
     public void row(String... cells) {
-        rows.add(List.of(cells));
+        rows.add(Stream.of(cells).map(ControlCharacters::escape).toList());
     }
 
     /** The table, lines without trailing blanks. */

@@ -81,4 +81,12 @@ final class OutputTest {
     private String text() {
         return written.toString(UTF_8);
     }
+
+    @Test
+    void cellsOfATableStayText() {
+        TextTable table = new TextTable("DESCRIPTION");
+        table.row("a\u001b[2J\nforged");
+
+        assertThat(table).hasToString("DESCRIPTION\na\\x1b[2J\\x0aforged\n");
+    }
 }

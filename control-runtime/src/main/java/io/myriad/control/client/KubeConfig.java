@@ -5,24 +5,24 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 import io.myriad.certificates.CredentialChain;
+import io.myriad.control.client.KubeConfigFiles.Entry;
 import io.myriad.files.TextFile;
 
 /**
- * Reads the current context of a kubeconfig file: server, certificate authorities, client certificate and key, and
- * token. Unsupported settings, such as exec plugins, are rejected rather than ignored.
+ * Reads the current context of a kubeconfig file: server, certificate authorities, client certificate and key,
+ * token, and credential plugin. Unsupported settings, such as proxies, are rejected rather than ignored.
  *
  * @param server the server the context names
  * @param credentials who we are and whom we trust
@@ -40,37 +40,48 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
      * @throws IllegalArgumentException when it is not a usable kubeconfig; the message names what is wrong
      */
     public static KubeConfig read(Path file) throws IOException {
-        return read(file, System::nanoTime);
+        return read(List.of(file));
     }
 
-    static KubeConfig read(Path file, LongSupplier nanoTime) throws IOException {
-        Map<?, ?> root = parse(file);
-        String contextName = text(root, "current-context");
-        if (contextName == null) {
-            throw new IllegalArgumentException(file + ": no current-context");
+    /** Reads several files, merged as kubectl merges them; throws as {@link #read(Path)} does. */
+    public static KubeConfig read(List<Path> files) throws IOException {
+        return read(files, System::nanoTime, InstantSource.system());
+    }
+
+    static KubeConfig read(List<Path> files, LongSupplier nanoTime, InstantSource clock) throws IOException {
+        KubeConfigFiles merged = KubeConfigFiles.read(files);
+        Entry context = merged.currentContext();
+        Entry cluster = merged.named("cluster", context.required("cluster"));
+        String userName = context.text("user");
+        Entry user = userName == null ? new Entry(context.file(), Map.of()) : merged.named("user", userName);
+        cluster.refuse("tls-server-name", "proxy-url");
+        user.refuse("auth-provider", "username", "password", "as", "as-groups");
+        URI server = URI.create(cluster.required("server"));
+        byte[] authorities = data(cluster, "certificate-authority");
+        boolean unverified = Boolean.TRUE.equals(cluster.values().get("insecure-skip-tls-verify"));
+        if (unverified && authorities != null) {
+            throw cluster.invalid("certificate-authority and insecure-skip-tls-verify are mutually exclusive");
         }
-        Map<?, ?> context = named(file, root, "contexts", "context", contextName);
-        Map<?, ?> cluster = named(file, root, "clusters", "cluster", required(file, context, "cluster"));
-        String userName = text(context, "user");
-        Map<?, ?> user = userName == null ? Map.of() : named(file, root, "users", "user", userName);
-        refuse(file, cluster, "tls-server-name", "proxy-url");
-        refuse(file, user, "exec", "auth-provider", "username", "password", "as", "as-groups");
-        URI server = URI.create(required(file, cluster, "server"));
+        TrustManager trust;
         try {
-            byte[] authorities = data(file, cluster, "certificate-authority");
-            boolean unverified = Boolean.TRUE.equals(cluster.get("insecure-skip-tls-verify"));
-            if (unverified && authorities != null) {
-                throw new IllegalArgumentException(
-                        file + ": certificate-authority and insecure-skip-tls-verify are mutually exclusive");
-            }
-            Credentials credentials = new Credentials(identity(file, user, nanoTime),
-                    unverified ? new InsecureTrustManager() : Credentials.trust(authorities),
-                    token(file, user, nanoTime));
-            return new KubeConfig(server, credentials,
-                    authorities == null ? "" : new String(authorities, StandardCharsets.UTF_8));
+            trust = unverified ? new InsecureTrustManager() : Credentials.trust(authorities);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage());
+            throw cluster.invalid(String.valueOf(e.getMessage()));
         }
+        Credentials credentials;
+        try {
+            credentials = new Credentials(identity(user, nanoTime), trust, token(user, nanoTime));
+        } catch (GeneralSecurityException e) {
+            throw user.invalid(String.valueOf(e.getMessage()));
+        }
+        // As in client-go, a token or certificate beside the plugin wins.
+        if (user.values().get("exec") instanceof Map<?, ?> exec && credentials.identity().get() == null
+                && credentials.bearerToken().get() == null) {
+            ExecPlugin plugin = new ExecPlugin(new Entry(user.file(), exec), cluster, authorities, clock);
+            credentials = new Credentials(plugin::identity, trust, plugin::token);
+        }
+        return new KubeConfig(server, credentials,
+                authorities == null ? "" : new String(authorities, StandardCharsets.UTF_8));
     }
 
     /** What a pod is given: the service account's token and authorities, the server from the environment. */
@@ -94,99 +105,38 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         }
     }
 
-    private static Map<?, ?> parse(Path file) throws IOException {
-        LoaderOptions options = new LoaderOptions();
-        options.setAllowDuplicateKeys(false);
-        Object root;
-        String text = TextFile.read(file);
-        try {
-            root = new Yaml(new SafeConstructor(options)).load(text);
-        } catch (org.yaml.snakeyaml.error.MarkedYAMLException e) {
-            throw new IllegalArgumentException(file + ": not YAML: " + e.getProblem()); // its text may hold a secret
-        } catch (org.yaml.snakeyaml.error.YAMLException e) {
-            throw new IllegalArgumentException(file + ": not YAML");
-        }
-        if (root instanceof Map<?, ?> map) {
-            return map;
-        }
-        throw new IllegalArgumentException(file + ": not a kubeconfig");
-    }
-
-    private static Map<?, ?> named(Path file, Map<?, ?> root, String list, String part, String name) {
-        if (root.get(list) instanceof List<?> entries) {
-            for (Object entry : entries) {
-                if (entry instanceof Map<?, ?> map && name.equals(map.get("name"))
-                        && map.get(part) instanceof Map<?, ?> found) {
-                    return found;
-                }
-            }
-        }
-        throw new IllegalArgumentException(file + ": no " + part + " named \"" + name + "\"");
-    }
-
-    private static void refuse(Path file, Map<?, ?> map, String... keys) {
-        for (String key : keys) {
-            Object value = map.get(key);
-            if (value != null && !Boolean.FALSE.equals(value)) {
-                throw new IllegalArgumentException(file + ": " + key + " is not supported");
-            }
-        }
-    }
-
-    private static @Nullable String text(Map<?, ?> map, String key) {
-        return map.get(key) instanceof String text && !text.isEmpty() ? text : null;
-    }
-
-    private static String required(Path file, Map<?, ?> map, String key) {
-        String value = text(map, key);
-        if (value == null) {
-            throw new IllegalArgumentException(file + ": no " + key);
-        }
-        return value;
-    }
-
     /** The bytes that {@code key-data} holds or that the file {@code key} holds; inline data win, as in client-go. */
-    private static byte @Nullable [] data(Path file, Map<?, ?> map, String key) throws IOException {
-        String inline = text(map, key + "-data");
+    private static byte @Nullable [] data(Entry entry, String key) throws IOException {
+        String inline = entry.text(key + "-data");
         if (inline != null) {
             try {
                 return Base64.getMimeDecoder().decode(inline);
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(file + ": " + key + "-data is not base64");
+                throw entry.invalid(key + "-data is not base64");
             }
         }
-        String path = text(map, key);
-        return path == null
-                ? null
-                : TextFile.readAscii(resolve(file, path)).getBytes(StandardCharsets.UTF_8);
+        String path = entry.text(key);
+        return path == null ? null : TextFile.readAscii(entry.resolve(path)).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Supplier<@Nullable CredentialChain> identity(Path file, Map<?, ?> user, LongSupplier nanoTime)
+    private static Supplier<@Nullable CredentialChain> identity(Entry user, LongSupplier nanoTime)
             throws IOException, GeneralSecurityException {
-        CredentialChain first = identity(file, user);
-        boolean inline = text(user, "client-certificate-data") != null && text(user, "client-key-data") != null;
-        return first == null || inline ? () -> first : new Reread<>(() -> identity(file, user), nanoTime);
+        CredentialChain first = identity(user);
+        boolean inline = user.text("client-certificate-data") != null && user.text("client-key-data") != null;
+        return first == null || inline ? () -> first : new Reread<>(() -> identity(user), nanoTime);
     }
 
-    private static @Nullable CredentialChain identity(Path file, Map<?, ?> user)
-            throws IOException, GeneralSecurityException {
-        return Credentials.identity(data(file, user, "client-certificate"), data(file, user, "client-key"));
+    private static @Nullable CredentialChain identity(Entry user) throws IOException, GeneralSecurityException {
+        return Credentials.identity(data(user, "client-certificate"), data(user, "client-key"));
     }
 
-    private static Supplier<@Nullable String> token(Path file, Map<?, ?> user, LongSupplier nanoTime) {
-        String inline = text(user, "token");
+    private static Supplier<@Nullable String> token(Entry user, LongSupplier nanoTime) {
+        String inline = user.text("token");
         if (inline != null) {
             return () -> inline;
         }
-        String path = text(user, "tokenFile");
-        return path == null
-                ? () -> null
-                : new Reread<>(() -> TextFile.read(resolve(file, path)).strip(), nanoTime);
-    }
-
-    private static Path resolve(Path file, String path) {
-        Path parent = file.toAbsolutePath().getParent();
-        return parent == null ? Path.of(path) : parent.resolve(path);
+        String path = user.text("tokenFile");
+        return path == null ? () -> null : new Reread<>(() -> TextFile.read(user.resolve(path)).strip(), nanoTime);
     }
 
     /** What somebody else keeps fresh in files. The last good one stays in use while they are unreadable. */

@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
@@ -87,5 +89,71 @@ class KubeConfigTest {
     void authoritiesThatNobodyWouldAskAreRefused() {
         assertThatThrownBy(() -> config(1, ", insecure-skip-tls-verify: true, certificate-authority-data: YQ=="))
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("insecure-skip-tls-verify");
+    }
+
+    private Path withPlugin(String script) throws Exception {
+        Path plugin = Files.writeString(directory.resolve("plugin"), "#!/bin/sh\n" + script);
+        assertThat(plugin.toFile().setExecutable(true)).isTrue();
+        return Files.writeString(directory.resolve("config"),
+                """
+                        clusters: [{name: c, cluster: {server: "https://127.0.0.1:1"}}]
+                        contexts: [{name: x, context: {cluster: c, user: u}}]
+                        current-context: x
+                        users:
+                        - name: u
+                          user:
+                            exec: {apiVersion: client.authentication.k8s.io/v1, command: ./plugin, args: [first], env: [{name: WHO, value: me}],
+                              interactiveMode: Never, provideClusterInfo: true}
+                        """);
+    }
+
+    @Test
+    void runsACredentialPluginAgainWhenItsTokenExpires() throws Exception {
+        Path file = withPlugin(
+                """
+                        echo "$KUBERNETES_EXEC_INFO" >> "$0.runs"
+                        printf '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "%s-%s-%s", %s}}' \\
+                          "$1" "$WHO" $(wc -l < "$0.runs") '"expirationTimestamp": "2030-01-01T01:00:00Z"'
+                        """);
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2030-01-01T00:00:00Z"));
+        Credentials credentials = KubeConfig.read(List.of(file), System::nanoTime, now::get).credentials();
+
+        now.set(Instant.parse("2030-01-01T00:59:59Z"));
+        assertThat(credentials.bearerToken().get()).isEqualTo("first-me-1");
+        now.set(Instant.parse("2030-01-01T01:00:00Z"));
+        assertThat(credentials.bearerToken().get()).isEqualTo("first-me-2");
+        assertThat(credentials.bearerToken().get()).as("not for each request").isEqualTo("first-me-2");
+        assertThat(directory.resolve("plugin.runs")).content().contains("\"interactive\":false",
+                "\"server\":\"https://127.0.0.1:1\"");
+    }
+
+    @Test
+    void saysWhyACredentialPluginGivesNothing() {
+        assertThatThrownBy(() -> KubeConfig.read(withPlugin("exit 3")))
+                .hasMessageEndingWith("the credential plugin ./plugin exited with code 3");
+        assertThatThrownBy(() -> KubeConfig.read(withPlugin("echo secret")))
+                .hasMessageEndingWith("printed an invalid ExecCredential");
+        assertThatThrownBy(() -> KubeConfig.read(withPlugin("echo {}")))
+                .hasMessageContaining("printed no ExecCredential");
+    }
+
+    @Test
+    void mergesFilesAsKubectlDoes() throws Exception {
+        Path other = Files.createDirectory(directory.resolve("other"));
+        Files.writeString(other.resolve("token"), "beside its file");
+        List<Path> files = List.of(Files.writeString(directory.resolve("empty"), ""),
+                Files.writeString(directory.resolve("first"),
+                        "clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]"),
+                Files.writeString(other.resolve("second"), """
+                        clusters: [{name: c, cluster: {server: "https://127.0.0.1:2"}}]
+                        contexts: [{name: x, context: {cluster: c, user: u}}]
+                        users: [{name: u, user: {tokenFile: token}}]
+                        current-context: x
+                        """));
+
+        KubeConfig config = KubeConfig.read(files);
+
+        assertThat(config.server()).hasToString("https://127.0.0.1:1");
+        assertThat(config.credentials().bearerToken().get()).isEqualTo("beside its file");
     }
 }

@@ -1,0 +1,29 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.cluster.BootstrapObjects;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.Ports;
+
+/**
+ * {@code prepare-test DIR}, for the exported {@code kube-apiserver} only: writes what controllers and simulated nodes need
+ * beyond a test's flags, {@code pki}, {@code objects.jsonl} and {@code storage.jsonl}, and prints a free port for the kubelets.
+ */
+final class PrepareTestCommand implements Action {
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException {
+        Path directory = Path.of(Commands.argument(arguments));
+        // Its kubeconfig files are not used: the test's API server has another authority.
+        new Pki(directory.resolve("pki"))
+                .ensureServices(new Pki.Request(List.of(), List.of(), "https://localhost", "test"), session.clock());
+        BootstrapObjects.writeKubeletAccess(directory.resolve("objects.jsonl"));
+        BootstrapObjects.writeStorage(directory.resolve("storage.jsonl"));
+        session.terminal().out().println(Ports.free(1, session.random()).getFirst());
+    }
+}
