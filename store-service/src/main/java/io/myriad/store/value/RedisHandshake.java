@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.lettuce.core.KillArgs;
+import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import org.slf4j.Logger;
@@ -102,7 +103,7 @@ final class RedisHandshake implements RedisLink.Greeting {
         byte[] own = namespace.owner().toString().getBytes(StandardCharsets.US_ASCII);
         byte[] owner = timeouts.await(commands.get(key));
         if (owner == null) {
-            timeouts.await(commands.setnx(key, own));
+            timeouts.await(commands.set(key, own, SetArgs.Builder.nx()));
             owner = timeouts.await(commands.get(key));
         }
         if (!Arrays.equals(owner, own)) {

@@ -202,15 +202,21 @@ public final class FakeRedis implements AutoCloseable {
         }
     }
 
+    /** Knows exactly the commands on keys that the manual lists as permissions. */
     private void answerKeys(String name, List<byte[]> command, OutputStream out) throws IOException {
         switch (name) {
             case "GET" -> writeBulk(out, entries.get(ByteBuffer.wrap(command.get(1))));
             case "SET" -> {
-                entries.put(ByteBuffer.wrap(command.get(1)), command.get(2));
-                write(out, "+OK");
+                if (command.size() > 3 && text(command.get(3)).equals("NX")) {
+                    write(out,
+                            entries.putIfAbsent(ByteBuffer.wrap(command.get(1)), command.get(2)) == null
+                                    ? "+OK"
+                                    : "$-1");
+                } else {
+                    entries.put(ByteBuffer.wrap(command.get(1)), command.get(2));
+                    write(out, "+OK");
+                }
             }
-            case "SETNX" ->
-                write(out, entries.putIfAbsent(ByteBuffer.wrap(command.get(1)), command.get(2)) == null ? ":1" : ":0");
             case "UNLINK" -> {
                 command.stream().skip(1).forEach(key -> entries.remove(ByteBuffer.wrap(key)));
                 write(out, ":" + (command.size() - 1));
