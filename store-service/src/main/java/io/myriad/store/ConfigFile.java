@@ -6,12 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.YamlReader;
 import io.myriad.files.TextFile;
 import io.myriad.flags.InvalidFlagException;
 
@@ -30,26 +28,26 @@ final class ConfigFile {
 
     /** The flags that say the same; throws with a message for the user if the file cannot be used. */
     static String[] flags(Path file) {
-        Object content;
+        JsonNode document;
         try {
-            content = new Yaml(new SafeConstructor(new LoaderOptions())).load(TextFile.read(file));
+            document = YamlReader.read(TextFile.readUtf8(file), null).object();
         } catch (IOException e) {
             throw new InvalidFlagException("--config-file: " + e.getMessage());
-        } catch (YAMLException e) {
+        } catch (StatusException | IllegalArgumentException e) {
             throw new InvalidFlagException("--config-file: " + file + " is not valid YAML: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
         List<String> flags = new ArrayList<>();
-        if (content != null) {
-            section(file, content).forEach((key, value) -> {
-                String prefix = SECTIONS.get(key);
-                if (prefix == null) {
-                    add(flags, String.valueOf(key), value);
-                } else if (value != null) {
-                    section(file, value)
-                            .forEach((part, given) -> add(flags, flag(prefix, String.valueOf(part)), given));
-                }
-            });
+        document.forEachEntry((key, value) -> {
+            String prefix = SECTIONS.get(key);
+            if (prefix == null) {
+                add(flags, key, value);
+            } else if (!value.isNull()) {
+                section(file, value).forEachEntry((part, given) -> add(flags, flag(prefix, part), given));
+            }
+        });
+        if (flags.stream().anyMatch(flag -> flag.indexOf(0) >= 0)) {
+            throw new InvalidFlagException("--config-file: " + file + ": a value contains a NUL character");
         }
         return flags.toArray(new String[0]);
     }
@@ -58,20 +56,23 @@ final class ConfigFile {
         return part.startsWith("allowed-") ? (prefix.isEmpty() ? "client-" : prefix) + "cert-" + part : prefix + part;
     }
 
-    private static Map<?, ?> section(Path file, Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map;
+    private static JsonNode section(Path file, JsonNode value) {
+        if (value.isObject()) {
+            return value;
         }
-        throw new InvalidFlagException(
-                "--config-file: " + file + ": expected a mapping, got " + value);
+        throw new InvalidFlagException("--config-file: " + file + ": expected a mapping, got " + text(value));
     }
 
     /** Keys with an empty value keep their default, as in etcd's sample file. */
-    private static void add(List<String> flags, String flag, @Nullable Object value) {
-        if (value instanceof List<?> several) {
-            flags.add("--" + flag + "=" + String.join(",", several.stream().map(String::valueOf).toList()));
-        } else if (value != null && !value.toString().isEmpty()) {
-            flags.add("--" + flag + "=" + value);
+    private static void add(List<String> flags, String flag, JsonNode value) {
+        if (value.isArray()) {
+            flags.add("--" + flag + "=" + String.join(",", value.valueStream().map(ConfigFile::text).toList()));
+        } else if (!value.isNull() && !text(value).isEmpty()) {
+            flags.add("--" + flag + "=" + text(value));
         }
+    }
+
+    private static String text(JsonNode value) {
+        return value.isString() ? value.asString() : value.toString();
     }
 }

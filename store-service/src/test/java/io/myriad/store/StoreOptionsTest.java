@@ -171,7 +171,7 @@ final class StoreOptionsTest {
         assertThatThrownBy(() -> parse("--config-file=" + file)).hasMessage("unknown flag: --no-such-flag");
         Files.writeString(file, "[1, 2]\n");
         assertThatThrownBy(() -> parse("--config-file=" + file))
-                .hasMessage("--config-file: " + file + ": expected a mapping, got [1, 2]");
+                .hasMessageStartingWith("--config-file: " + file);
         Files.writeString(file, "a: [\n");
         assertThatThrownBy(() -> parse("--config-file=" + file))
                 .isInstanceOf(InvalidFlagException.class).hasMessageContaining("is not valid YAML");

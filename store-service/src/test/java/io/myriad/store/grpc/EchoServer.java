@@ -129,7 +129,7 @@ final class EchoServer implements AutoCloseable {
         }
     }
 
-    private static void answer(byte[] request, StreamObserver<byte[]> responses) {
+    static void answer(byte[] request, StreamObserver<byte[]> responses) {
         responses.onNext(request);
         responses.onCompleted();
     }
@@ -140,7 +140,7 @@ final class EchoServer implements AutoCloseable {
                 () -> answer(all.toString().getBytes(StandardCharsets.UTF_8), responses));
     }
 
-    private static StreamObserver<byte[]> chat(StreamObserver<byte[]> responses) {
+    static StreamObserver<byte[]> chat(StreamObserver<byte[]> responses) {
         ((ServerCallStreamObserver<byte[]>) responses).setOnCancelHandler(() -> {});
         return observer(responses::onNext, responses::onCompleted);
     }
