@@ -37,7 +37,6 @@ public final class EndpointsController implements LoopController {
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
     private static final String HEADLESS = "service.kubernetes.io/headless";
     private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
-    private static final long BATCH_MILLIS = 100;
 
     private final ControllerContext context;
     private final Informer<Service> services;
@@ -61,7 +60,7 @@ public final class EndpointsController implements LoopController {
         this.loop = new ControlLoop<>(context, workers, this::keys, this::reconcile);
         services.addHandler(new ServiceHandler());
         endpoints.addHandler(new EndpointsHandler());
-        pods.addHandler(new PodServices(services, key -> loop.enqueueAfter(key, BATCH_MILLIS)));
+        pods.addHandler(new PodServices(services, context.nanoTime(), loop::enqueueAfter));
     }
 
     @Override

@@ -38,8 +38,6 @@ public final class EndpointSliceController implements LoopController {
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
     private static final String HEADLESS = "service.kubernetes.io/headless";
-    /** Changes of pods are gathered for so long, since a rollout brings many. */
-    private static final long BATCH_MILLIS = 100;
     /** A pod's node that is not known yet is looked for again after this. */
     private static final long NODE_RETRY_MILLIS = 1_000;
 
@@ -64,7 +62,7 @@ public final class EndpointSliceController implements LoopController {
         this.metrics = new SliceMetrics(context.registry());
         this.loop = ControlLoop.over(services, context, workers, this::reconcile);
         services.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new PodServices(services, key -> loop.enqueueAfter(key, BATCH_MILLIS)));
+        pods.addHandler(new PodServices(services, context.nanoTime(), loop::enqueueAfter));
         slices.addHandler(new SliceHandler());
     }
 
@@ -88,7 +86,7 @@ public final class EndpointSliceController implements LoopController {
         private void wake(CachedObject slice) {
             String service = slice.meta().labels().get(SERVICE_NAME);
             if (service != null && MANAGER.equals(slice.meta().labels().get(MANAGED_BY))) {
-                loop.enqueueAfter(new ObjectKey(slice.meta().namespace(), service), BATCH_MILLIS);
+                loop.enqueueAfter(new ObjectKey(slice.meta().namespace(), service), PodServices.BATCH_MILLIS);
             }
         }
     }

@@ -1,21 +1,40 @@
 package io.myriad.controller.model;
 
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 
-/** Tells which Services a pod's change concerns: those that select it now, and those that did before. */
+/**
+ * Wakes the Services that a pod's change concerns: those that select it now, and those that did before.
+ *
+ * <p>While few pods change, Services are woken at once, so that their endpoints are written before a Deployment reports its
+ * pods as ready. In a burst, the changes of {@value #BATCH_MILLIS} ms are gathered, since each sync reads all pods of a namespace.
+ */
 public final class PodServices implements InformerHandler<Pod> {
+    /** How long changes are gathered in a burst. */
+    public static final long BATCH_MILLIS = 100;
+    /** More changes than this within the time of a batch are a burst. */
+    static final int BURST_CHANGES = 20;
+    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(BATCH_MILLIS);
+
     private final Informer<Service> services;
-    private final Consumer<ObjectKey> wake;
+    private final LongSupplier nanoTime;
+    private final ObjLongConsumer<ObjectKey> wake;
+    private long windowNanos;
+    private int changes;
+    private boolean afterBurst;
 
     /**
-     * @param wake hears the keys of Services, some of them more than once
+     * @param wake hears the keys of Services, some of them more than once, with the delay in milliseconds
      */
-    public PodServices(Informer<Service> services, Consumer<ObjectKey> wake) {
+    public PodServices(Informer<Service> services, LongSupplier nanoTime, ObjLongConsumer<ObjectKey> wake) {
         this.services = services;
+        this.nanoTime = nanoTime;
+        this.windowNanos = nanoTime.getAsLong();
         this.wake = wake;
     }
 
@@ -50,8 +69,19 @@ public final class PodServices implements InformerHandler<Pod> {
     private void wake(Pod pod) {
         for (Service service : services.byIndex(ClusterInformers.SERVICES_BY_NAMESPACE, pod.meta().namespace())) {
             if (service.selects(pod)) {
-                wake.accept(service.meta().key());
+                wake.accept(service.meta().key(), nextDelayMillis());
             }
         }
+    }
+
+    /** Counts a change. */
+    long nextDelayMillis() {
+        long now = nanoTime.getAsLong();
+        if (now - windowNanos >= BATCH_NANOS) {
+            afterBurst = changes > BURST_CHANGES && now - windowNanos < 2 * BATCH_NANOS;
+            windowNanos = now;
+            changes = 0;
+        }
+        return ++changes > BURST_CHANGES || afterBurst ? BATCH_MILLIS : 0;
     }
 }
