@@ -1,6 +1,7 @@
 package io.myriad.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,11 @@ final class CreateCommand implements Action {
     private static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
             throws IOException, InterruptedException {
         try {
-            ServiceCheck.run(session, cluster, Stream.of(ServiceKind.values()));
+            // Rules that can match no pod are refused only here: a cluster that has stored them must still start.
+            Cluster strict = Files.exists(cluster.directory().behavior())
+                    ? cluster.withDefault(ServiceKind.HOLLOW_NODES, new ExtraFlags.Flag("strict-behavior", "true"))
+                    : cluster;
+            ServiceCheck.run(session, strict, Stream.of(ServiceKind.values()));
         } catch (UserError e) {
             String message = String.valueOf(e.getMessage());
             for (String service : ExtraFlags.SERVICES) {

@@ -94,10 +94,10 @@ class DocExamplesTest {
             shell.awaitFields("events", "{.items[*].message}", ".*Started by a stage.*");
             shell.run("kubectl delete pod staged --timeout=60s");
         });
-        after("--cluster-cidr=", () -> {
+        after("--service-cluster-ip-range=", () -> {
             shell.run("kubectl run dual --image=app");
             shell.awaitFields("pod dual", "{.status.podIPs[*].ip} {.status.hostIPs[*].ip}",
-                    "10\\.244\\.\\S+ fd00:10:244:\\S+ 10\\.64\\.\\S+ fd00:10:64::\\S+");
+                    "10\\.\\S+ fd00:10:128:\\S+ 10\\.64\\.\\S+ fd00:10:64::\\S+");
         });
         after("--pod-start-delay=5s", () -> {
             shell.awaitFields("node node-0", "{.status.capacity.cpu} {.status.capacity.memory}", "4 16(Gi|777216Ki)");

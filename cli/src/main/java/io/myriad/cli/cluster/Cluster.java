@@ -5,10 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,6 +42,9 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     public static final String ADDRESS = "127.0.0.1";
     /** Nodes are called {@code node-0}, {@code node-1}, ... */
     public static final String NODE_NAME_PREFIX = "node-";
+    private static final String SERVICE_RANGE_FLAG = "service-cluster-ip-range";
+    private static final String IPV4_PODS = "10.128.0.0/9";
+    private static final String IPV6_PODS = "fd00:10:128::/48";
     /** The one process of a cluster that has one of each. */
     public static final String ALL_IN_ONE = "all-in-one";
     private static final String ALL_IN_ONE_MAIN_CLASS = "io.myriad.allinone.AllInOneApplication";
@@ -68,7 +74,8 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /** Whether a service has files or flags of the user's. */
     public boolean isConfigured(ServiceKind kind) {
         return !extraFlags.of(kind.key()).isEmpty()
-                || kind == ServiceKind.HOLLOW_NODES && Files.exists(directory.behavior())
+                || kind == ServiceKind.HOLLOW_NODES
+                        && (Files.exists(directory.behavior()) || simulatedPodRanges().isPresent())
                 || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
     }
 
@@ -81,9 +88,35 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** The addresses of Services. */
     public ServiceRange serviceRange() {
-        return extraFlags.of(ServiceKind.APISERVER.key()).stream()
-                .filter(flag -> flag.name().equals("service-cluster-ip-range"))
-                .map(flag -> new ServiceRange(flag.value())).reduce(ServiceRange.DEFAULT, (earlier, later) -> later);
+        return extraFlag(ServiceKind.APISERVER, SERVICE_RANGE_FLAG).map(ServiceRange::new).orElse(ServiceRange.DEFAULT);
+    }
+
+    /**
+     * The ranges of simulated pods if the cluster has IPv6: those of the controllers, or else one in the family of each
+     * Service range. Other clusters leave the choice to the nodes, whose own range has room for many more of them.
+     */
+    Optional<String> simulatedPodRanges() {
+        return extraFlag(ServiceKind.CONTROLLER, "cluster-cidr")
+                .or(() -> extraFlag(ServiceKind.APISERVER, SERVICE_RANGE_FLAG)
+                        .map(ranges -> Stream.of(ranges.split(","))
+                                .map(range -> range.contains(":") ? IPV6_PODS : IPV4_PODS)
+                                .distinct().collect(Collectors.joining(","))))
+                .filter(ranges -> ranges.contains(":"));
+    }
+
+    /** The last value that the user has given for a flag. */
+    private Optional<String> extraFlag(ServiceKind service, String flagName) {
+        return extraFlags.of(service.key()).stream().filter(flag -> flag.name().equals(flagName))
+                .map(ExtraFlags.Flag::value).reduce((earlier, later) -> later);
+    }
+
+    /** The same cluster with one more flag, which those of the user override. */
+    public Cluster withDefault(ServiceKind service, ExtraFlags.Flag flag) {
+        Map<String, List<ExtraFlags.Flag>> flags = new HashMap<>(extraFlags.byService());
+        if (!extraFlags.has(service.key(), flag.name())) {
+            flags.put(service.key(), Stream.concat(Stream.of(flag), extraFlags.of(service.key()).stream()).toList());
+        }
+        return new Cluster(name, size, listen, taint, new ExtraFlags(flags), ports, directory);
     }
 
     /** All instances of all services, those that others depend on first. */

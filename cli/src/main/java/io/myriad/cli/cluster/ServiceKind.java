@@ -146,6 +146,7 @@ public enum ServiceKind {
             if (cluster.taint()) {
                 own.add("--taint=true");
             }
+            cluster.simulatedPodRanges().ifPresent(ranges -> own.add("--cluster-cidr=" + ranges));
             Path behavior = cluster.directory().behavior();
             if (Files.exists(behavior)) {
                 own.add("--behavior=" + behavior);

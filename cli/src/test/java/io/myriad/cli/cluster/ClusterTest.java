@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.cli.UserError;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
@@ -357,5 +360,21 @@ final class ClusterTest {
 
     private static String peerUrl(Cluster cluster, String store) {
         return cluster.url(cluster.component(store).orElseThrow(), Port.PEER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"apiserver|service-cluster-ip-range=10.0.0.0/16|",
+            "apiserver|service-cluster-ip-range=fd00::/108,10.0.0.0/16|fd00:10:128::/48,10.128.0.0/9",
+            "controller|cluster-cidr=10.244.0.0/16|",
+            "controller|cluster-cidr=10.244.0.0/16,fd01::/56|10.244.0.0/16,fd01::/56"})
+    void simulatedPodsGetRangesInAClusterWithIpv6(String service, String flag, @Nullable String ranges)
+            throws Exception {
+        Cluster local = create("local", new ClusterSize(1, 1, 1, 1, 1, false)).cluster();
+        Cluster cluster = new Cluster("dual", local.size(), local.listen(), false,
+                new ExtraFlags(Map.of(service, List.of(ExtraFlags.Flag.parse(flag, "test")))), local.ports(),
+                local.directory());
+        assertThat(cluster.flags(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()))
+                .filteredOn(one -> one.startsWith("--cluster-cidr="))
+                .isEqualTo(ranges == null ? List.of() : List.of("--cluster-cidr=" + ranges));
     }
 }
