@@ -6,7 +6,7 @@ import java.util.List;
 import io.myriad.cli.UserError;
 import io.myriad.testing.FuzzTarget;
 
-class ConfigFileFuzzTest extends FuzzTarget {
+class ClusterFileFuzzTest extends FuzzTarget {
     private static final String HEADER = "apiVersion: config.myriad.io/v1alpha1\nkind: Cluster\n";
 
     @Override
