@@ -109,7 +109,7 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
                 info.accept("Reloaded " + files);
             }
             problem = "";
-        } catch (IOException | RuntimeException unusable) {
+        } catch (IOException | RuntimeException | Error unusable) {
             String why = String.valueOf(unusable.getMessage());
             if (!why.equals(problem)) {
                 problem = why;

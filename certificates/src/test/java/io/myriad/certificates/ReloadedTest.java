@@ -80,4 +80,21 @@ class ReloadedTest {
             assertThat(reloaded.get()).isEqualTo("two");
         }
     }
+
+    @Test
+    void anErrorWhileReadingKeepsThePreviousVersion(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("file"), "one");
+        try (Reloaded<String> reloaded = Reloaded.every(NEVER, List.of(file), () -> {
+            if (Files.readString(file).equals("deep")) {
+                throw new StackOverflowError("too deep");
+            }
+            return Files.readString(file);
+        }, infos::add, warnings::add)) {
+            Files.writeString(file, "deep");
+            reloaded.refresh();
+
+            assertThat(reloaded.get()).isEqualTo("one");
+            assertThat(warnings).singleElement().asString().endsWith("too deep");
+        }
+    }
 }

@@ -75,6 +75,8 @@ final class BatchedSink implements AuditSink {
                 next.write(batch);
             } catch (IOException lost) {
                 log.error("Dropped {} audit events: {}", batch.size(), lost.getMessage());
+            } catch (RuntimeException | Error failure) {
+                log.error("Dropped {} audit events", batch.size(), failure);
             }
         }
     }

@@ -193,7 +193,7 @@ final class ResourceStore {
             }
             return new CachedObject(shared(namespace), name,
                     indexer.withResourceVersion(value, offset, length, revision), revision);
-        } catch (MalformedException | StatusException malformed) {
+        } catch (RuntimeException | StackOverflowError malformed) {
             metrics.decodeErrors.increment();
             LOG.warn("Skipping {} at revision {}, failed to decode it as {}: {}", kind.key(namespace, name), revision,
                     kind.kind(), malformed.getMessage());

@@ -246,6 +246,8 @@ public final class Storages implements AutoCloseable {
                 next = turn.untilNext();
             } catch (StatusException failure) {
                 LOG.warn("Failed to compact the store, retrying in {} ms: {}", pause.toMillis(), failure.getMessage());
+            } catch (RuntimeException | Error failure) {
+                LOG.error("Failed to compact the store, retrying in {} ms", pause.toMillis(), failure);
             }
             compactAfter(next, turns, pause);
         }, delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -89,7 +89,7 @@ public final class ApiFrontend implements CallHandler {
             }
         } catch (ChunkedBody.ClientGoneException gone) {
             log.debug("{} {}: {}", call.method(), call.path(), gone.getMessage());
-        } catch (RuntimeException broken) {
+        } catch (RuntimeException | Error broken) {
             log.error("Request failed: {} {}, audit ID {}", call.method(), call.path(), auditId, broken);
             AuditedResponse recorded = call.audit();
             if (recorded != null) {

@@ -8,6 +8,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.netty.channel.EventLoop;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Schedules watches on their event loops. Watches with pending events are batched: each loop serves all of them in
@@ -30,6 +34,8 @@ final class WatchLoops {
         /** Whether a turn was asked for and has not begun. */
         AtomicBoolean asked();
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(WatchLoops.class);
 
     private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
 
@@ -66,8 +72,14 @@ final class WatchLoops {
                     break;
                 }
                 turn.asked().set(false);
-                if (turn.run()) {
-                    toFlush.put(turn.stream().connection(), turn.stream());
+                try {
+                    if (turn.run()) {
+                        toFlush.put(turn.stream().connection(), turn.stream());
+                    }
+                } catch (RuntimeException | Error failure) {
+                    // The client resumes it; the other watches of this loop still get their turns.
+                    LOG.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", failure);
+                    turn.stream().abort();
                 }
             }
             toFlush.values().forEach(ResponseStream::flush);

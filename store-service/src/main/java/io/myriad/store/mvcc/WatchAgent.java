@@ -132,7 +132,7 @@ public final class WatchAgent implements AutoCloseable {
                 if (!doWork()) {
                     park();
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("Watch task failed", e);
             }
         }

@@ -171,6 +171,11 @@ public final class ProposalBatcher implements AutoCloseable {
         batcher.start();
     }
 
+    /** Sets who is told if the thread ends with an exception or error, after which no write is proposed. Before {@link #start}. */
+    public void onFailure(Consumer<Throwable> listener) {
+        batcher.setUncaughtExceptionHandler((thread, failure) -> listener.accept(failure));
+    }
+
     /** Total time that proposals were held. */
     public long heldNanos() {
         return heldNanos.sum();

@@ -47,7 +47,7 @@ final class CompactionBatches implements AutoCloseable {
             boolean more = false;
             try {
                 more = removal.test(pace.batchVersions());
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("Failed to remove compacted versions", e);
             }
             for (; !more && asked > 0; asked--) {

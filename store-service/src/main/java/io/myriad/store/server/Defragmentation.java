@@ -85,7 +85,7 @@ final class Defragmentation implements AutoCloseable {
                         finish(askers);
                     }
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 if (!closed) {
                     LOG.warn("Defragmentation failed: {}", e.toString());
                 }

@@ -185,6 +185,7 @@ public final class StoreMember implements AutoCloseable {
             failed.complete(failure);
         }
         this.ticker = Thread.ofPlatform().name("store-ticker").daemon().unstarted(this::tick);
+        proposals.onFailure(e -> end("cannot propose writes: " + e));
         proposals.start(() -> log.isWritingSnapshot() && quota.isMemoryTight(memoryBytes()));
         watches.start();
         ticker.start();
@@ -368,7 +369,7 @@ public final class StoreMember implements AutoCloseable {
         propose(Command.MEMBERS_INITIAL, request, ignored -> {});
     }
 
-    /** This member was removed from the cluster. */
+    /** This member cannot go on, as when it was removed from the cluster. */
     private void end(String reason) {
         failure = reason;
         failed.complete(reason);
@@ -480,7 +481,7 @@ public final class StoreMember implements AutoCloseable {
                 idleLog.doWork();
             } catch (InterruptedException e) {
                 return;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("Periodic task failed", e);
             }
         }

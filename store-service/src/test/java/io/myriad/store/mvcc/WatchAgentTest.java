@@ -1,11 +1,14 @@
 package io.myriad.store.mvcc;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -277,5 +280,27 @@ final class WatchAgentTest {
         agent.doWork();
         assertThat(agent.watchers()).isZero();
         assertThat(agent.streams()).isZero();
+    }
+
+    @Test
+    void goesOnAfterAnErrorOfOneStream() {
+        CompletableFuture<String> refused = new CompletableFuture<>();
+        WatchSink sink = (WatchSink) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[]{WatchSink.class}, (proxy, method, arguments) -> {
+                    if (!method.getName().equals("refused")) {
+                        return true;
+                    }
+                    if (arguments[0].equals("broken")) {
+                        throw new StackOverflowError("a defect");
+                    }
+                    return refused.complete((String) arguments[0]);
+                });
+        try (WatchAgent agent = new WatchAgent(store::view, PROGRESS_NANOS, () -> 0, new Random(1))) {
+            agent.start();
+            agent.open(sink).refuse("broken");
+            agent.open(sink).refuse("served");
+
+            assertThat(refused).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("served");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.myriad.store.raft;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,5 +327,18 @@ final class ProposalBatcherTest {
 
         @Override
         public void requestSnapshot(Runnable done) {}
+    }
+
+    @Test
+    void reportsAnErrorThatEndsItsThread() {
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        proposals.onFailure(failure::complete);
+        proposals.start(() -> {
+            throw new StackOverflowError("a defect");
+        });
+
+        proposals.propose(new Asked("never", false).proposal);
+
+        assertThat(failure).succeedsWithin(Duration.ofSeconds(30)).isInstanceOf(StackOverflowError.class);
     }
 }

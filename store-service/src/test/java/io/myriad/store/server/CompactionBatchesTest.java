@@ -3,6 +3,7 @@ package io.myriad.store.server;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -29,6 +30,18 @@ final class CompactionBatchesTest {
             CompletableFuture<Integer> second = new CompletableFuture<>();
             compactions.request(() -> second.complete(left.get()));
             assertThat(second.get(30, TimeUnit.SECONDS)).isNotPositive();
+        }
+    }
+
+    @Test
+    void goesOnAfterAnError() throws Exception {
+        CountDownLatch batches = new CountDownLatch(2);
+        try (CompactionBatches compactions = new CompactionBatches(limit -> {
+            batches.countDown();
+            throw new StackOverflowError("a defect");
+        }, new CompactionPace(10, 1))) {
+            compactions.start();
+            assertThat(batches.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }
 }
