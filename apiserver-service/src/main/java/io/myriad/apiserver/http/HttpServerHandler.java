@@ -494,7 +494,10 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
             throw new IllegalStateException("HTTP/2 connections cannot switch protocols");
         }
         ChannelHandlerContext ctx = context();
-        NettyStream opened = new NettyStream(ctx, connection(ctx), form, () -> answered(ctx));
+        NettyStream opened = new NettyStream(ctx, connection(ctx), form,
+                form == NettyStream.Form.TUNNEL
+                        ? () -> TunnelReader.finish(ctx, listener.limits().takeTimeoutMillis())
+                        : () -> answered(ctx));
         ctx.executor().execute(() -> {
             keepAlive = false;
             stream = opened;

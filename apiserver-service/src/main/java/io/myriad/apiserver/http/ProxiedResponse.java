@@ -81,29 +81,42 @@ final class ProxiedResponse {
     /** Copies a body, and cancels the exchange if the client leaves while the backend is silent. */
     static void stream(InputStream body, Exchange exchange, ResponseStream client) throws IOException {
         client.onClosed(exchange::abort);
-        copy(body, client);
+        copy(body, client, false);
     }
 
-    /** Copies until the end of the input. If that is truncated, the client's response is too. */
-    static void copy(InputStream in, ResponseStream client) throws IOException {
+    /**
+     * Copies until the end of the input. If that is truncated, the client's response is too.
+     *
+     * @param upgraded whether the client speaks another protocol with the backend, which has its own way to end
+     */
+    static void copy(InputStream in, ResponseStream client, boolean upgraded) throws IOException {
         ChunkedBody body = new ChunkedBody(client);
-        boolean complete = false;
         try {
             // The head must not wait for the body: a watch or a log may have nothing to send yet.
             client.flush();
             byte[] buffer = new byte[BUFFER_BYTES];
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            for (int read = read(in, buffer, upgraded); read >= 0; read = read(in, buffer, upgraded)) {
                 body.write(buffer, 0, read);
                 if (in.available() == 0) {
                     body.flush();
                 }
             }
             body.end();
-            complete = true;
-        } finally {
-            if (!complete) {
-                body.abort();
+        } catch (IOException | RuntimeException failure) {
+            body.abort();
+            throw failure;
+        }
+    }
+
+    private static int read(InputStream in, byte[] buffer, boolean upgraded) throws IOException {
+        try {
+            return in.read(buffer);
+        } catch (IOException failure) {
+            if (upgraded) {
+                // Backends reset the connection if a client's ping arrives after their last message.
+                return -1;
             }
+            throw failure;
         }
     }
 }

@@ -119,6 +119,6 @@ final class ReverseProxy {
     /** Copies what an upgraded backend sends to the client, until either of them closes its connection. */
     static void tunnel(BackendResponse response, Exchange exchange, ResponseStream client) throws IOException {
         client.onClosed(() -> client.loop().schedule(exchange::abort, TUNNEL_LINGER.toMillis(), TimeUnit.MILLISECONDS));
-        ProxiedResponse.copy(response.body(), client);
+        ProxiedResponse.copy(response.body(), client, true);
     }
 }

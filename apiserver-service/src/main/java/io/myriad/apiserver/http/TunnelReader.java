@@ -2,11 +2,15 @@ package io.myriad.apiserver.http;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 
 /** Forwards what a client sends over an upgraded connection, on a thread of its own. */
 final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
@@ -37,6 +41,24 @@ final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
                 client.eventLoop().execute(input::discard);
             }
         });
+    }
+
+    /**
+     * Tells the client that the backend has ended, and lets it close the connection. If the server closed first, anything
+     * that the client still sends would reset the connection, and the output that it has not read yet would be lost.
+     */
+    static void finish(ChannelHandlerContext ctx, long timeoutMillis) {
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> {
+            if (tls == null) {
+                ctx.close();
+            } else {
+                tls.closeOutbound();
+            }
+        });
+        Future<?> deadline = ctx.executor().schedule(() -> ctx.pipeline().firstContext().close(), timeoutMillis,
+                TimeUnit.MILLISECONDS);
+        ctx.channel().closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.proxy;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,8 +18,34 @@ final class BackendConnection implements AutoCloseable {
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Backend backend;
-    private final Socket tcp = new Socket(Proxy.NO_PROXY);
+    private final Socket tcp = new ReadableSocket();
     private Socket socket = tcp;
+
+    /**
+     * Drops what is written after the backend has closed the connection, which the reader finds out. An exception would
+     * make the TLS layer discard the end of the response that is still waiting to be read.
+     */
+    private static final class ReadableSocket extends Socket {
+        ReadableSocket() {
+            super(Proxy.NO_PROXY);
+        }
+
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+            return new FilterOutputStream(super.getOutputStream()) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    try {
+                        out.write(bytes, offset, length);
+                    } catch (IOException failure) {
+                        if (isClosed()) {
+                            throw failure;
+                        }
+                    }
+                }
+            };
+        }
+    }
 
     BackendConnection(Backend backend) {
         this.backend = backend;

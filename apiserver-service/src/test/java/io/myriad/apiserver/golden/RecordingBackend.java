@@ -29,6 +29,9 @@ import io.myriad.certificates.Credential;
  * bytes, and other requests with the length of their body. Words in the request line make it misbehave.
  */
 final class RecordingBackend implements AutoCloseable {
+    /** How much follows the greeting of an upgrade to {@code download}, before the backend closes the connection. */
+    static final int DOWNLOAD_BYTES = 1 << 20;
+
     private final ServerSocket socket;
     private final Queue<List<String>> heads = new ConcurrentLinkedQueue<>();
     private final AtomicInteger connections = new AtomicInteger();
@@ -140,7 +143,11 @@ final class RecordingBackend implements AutoCloseable {
         }
         if (!values(head, "Upgrade").isEmpty()) {
             write(out, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\nfirst");
-            in.transferTo(out);
+            if (request.contains("download")) {
+                out.write(new byte[DOWNLOAD_BYTES]);
+            } else {
+                in.transferTo(out);
+            }
             return false;
         }
         String body = "{\"received\":" + skipBody(head, in) + "}";

@@ -197,6 +197,26 @@ class ReverseProxyTest {
         assertThat(response(path + "/refused", WEB_SOCKET).getFirst()).contains("403");
     }
 
+    @Test
+    void aClientThatStillSendsGetsAllOutputOfAnEndedTunnel() throws Exception {
+        String running = "apiserver_longrunning_requests{";
+        try (Socket client = open(SERVICES + "/web:80/proxy/download", WEB_SOCKET)) {
+            assertThat(RecordingBackend.head(client.getInputStream()).getFirst()).contains("101");
+            Await.until("the API server has forwarded everything",
+                    () -> new String(get("/metrics").body(), StandardCharsets.UTF_8).lines()
+                            .filter(line -> line.startsWith(running) && line.contains("services"))
+                            .allMatch(line -> line.matches(".* 0(\\.0)?")));
+
+            client.getInputStream().skipNBytes("first".length());
+            int piece = RecordingBackend.DOWNLOAD_BYTES / 16;
+            for (int i = 0; i < 16; i++) {
+                client.getOutputStream().write("ping".getBytes(StandardCharsets.US_ASCII));
+                assertThat(client.getInputStream().readNBytes(piece).length).isEqualTo(piece);
+            }
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
     @ParameterizedTest
     @FieldSource("BACKENDS")
     void responsesLoseHopByHopAndCorsHeaders(String path) throws Exception {
