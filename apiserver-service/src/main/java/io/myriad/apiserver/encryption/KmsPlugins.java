@@ -16,19 +16,12 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
-import org.jspecify.annotations.Nullable;
 
 /** Connections to key management plugins, one for each socket, which configurations that replace each other share. */
 public final class KmsPlugins implements AutoCloseable {
     private final Map<String, ManagedChannel> channels = new HashMap<>();
-    private final EventLoopGroup loops = loops(NioIoHandler.newFactory());
-    /** For abstract sockets, which the JDK cannot address. Created on demand. */
-    private @Nullable EventLoopGroup epollLoops;
-
-    private static EventLoopGroup loops(IoHandlerFactory transport) {
-        return new MultiThreadIoEventLoopGroup(1, Thread.ofPlatform().daemon().name("kms-plugins").factory(),
-                transport);
-    }
+    /** By transport, created on demand. */
+    private final Map<String, EventLoopGroup> loops = new HashMap<>();
 
     /**
      * The plugin that listens on a socket, which need not be there yet.
@@ -44,24 +37,26 @@ public final class KmsPlugins implements AutoCloseable {
     private NettyChannelBuilder builder(String socket) {
         if (!socket.startsWith("@")) {
             return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-                    .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class).eventLoopGroup(loops);
+                    .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                    .eventLoopGroup(loops("nio", NioIoHandler.newFactory()));
         }
         if (!Epoll.isAvailable()) {
             throw new IllegalArgumentException("abstract sockets need Linux on amd64 or arm64; use a socket file");
         }
-        if (epollLoops == null) {
-            epollLoops = loops(EpollIoHandler.newFactory());
-        }
+        // The JDK cannot address abstract sockets.
         return NettyChannelBuilder.forAddress(new DomainSocketAddress("\0" + socket.substring(1)))
-                .channelType(EpollDomainSocketChannel.class, DomainSocketAddress.class).eventLoopGroup(epollLoops);
+                .channelType(EpollDomainSocketChannel.class, DomainSocketAddress.class)
+                .eventLoopGroup(loops("epoll", EpollIoHandler.newFactory()));
+    }
+
+    private EventLoopGroup loops(String transport, IoHandlerFactory handlers) {
+        return loops.computeIfAbsent(transport, any -> new MultiThreadIoEventLoopGroup(1,
+                Thread.ofPlatform().daemon().name("kms-plugins").factory(), handlers));
     }
 
     @Override
     public synchronized void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);
-        loops.shutdownGracefully();
-        if (epollLoops != null) {
-            epollLoops.shutdownGracefully();
-        }
+        loops.values().forEach(EventLoopGroup::shutdownGracefully);
     }
 }
