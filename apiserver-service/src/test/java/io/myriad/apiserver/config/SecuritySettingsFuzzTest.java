@@ -15,7 +15,7 @@ import io.myriad.testing.FuzzTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Authentication, encryption, audit and admission configuration files. */
-class ConfigFileFuzzTest extends FuzzTarget {
+class SecuritySettingsFuzzTest extends FuzzTarget {
     @Override
     protected void accept(byte[] input) {
         ConfigType type;
