@@ -158,7 +158,7 @@ final class PodWorker {
         abandon(error.toString());
     }
 
-    private void abandon(String error) {
+    void abandon(String error) {
         if (abandoned) {
             return;
         }

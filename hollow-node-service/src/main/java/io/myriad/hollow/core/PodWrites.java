@@ -99,6 +99,11 @@ final class PodWrites {
             busy = false;
             next = null; // the watch reports the deletion
             deletes = false;
+        } else if (failed != null && code == 413) {
+            busy = false;
+            next = null;
+            pod.abandon("its status is too large to be stored");
+            send();
         } else if (failed != null && (code == 400 || code == 422)) {
             busy = false; // a retry would be rejected too; the next status may not be
             send();

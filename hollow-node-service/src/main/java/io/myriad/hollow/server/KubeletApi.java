@@ -12,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
-import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 
 /** Answers a kubelet's paths, for all nodes of the process. Thread-safe. */
@@ -22,8 +21,7 @@ final class KubeletApi {
     private static final String NODE_HEADER = "Myriad-Node";
     /** Paths that begin so go on with the namespace and the name of a pod. */
     private static final Set<String> POD_PATHS = Set.of("containerLogs", "exec", "attach", "portForward", "podProxy");
-    /** Clients without access to nodes may read these with the same permission as at the other components. */
-    private static final Set<String> PROCESS_METRICS = Set.of("/metrics", HealthMetrics.PATH);
+
     /** The probes of the process itself, which kubelets do not have. */
     private static final Set<String> OPEN_PATHS = Set.of("livez", "readyz");
 
@@ -52,23 +50,15 @@ final class KubeletApi {
     void serve(Exchange exchange) {
         ComponentPages.Request request = exchange.asked();
         String[] path = exchange.path().substring(1).split("/", -1);
-        if (!OPEN_PATHS.contains(path[0])) {
-            ClientAuthorizer.Decision decision = authorize(exchange, request, path);
-            boolean isMetrics = path[0].equals("metrics") && request.method().equals("GET");
-            if (isMetrics && decision == ClientAuthorizer.Decision.YES) {
-                ComponentPages.Page ofProcess = pages.metrics(request.path());
-                if (ofProcess == null) {
-                    node(exchange, String.join("/", path));
-                } else {
-                    exchange.answer(ofProcess);
-                }
-                return;
-            }
-            if (!isMetrics || !PROCESS_METRICS.contains(request.path())) {
-                KubeletAuthorizer.require(decision, request);
-            }
+        ComponentPages.Page page = OPEN_PATHS.contains(path[0]) || isScrape(exchange) ? pages.find(request) : null;
+        if (page == null || page.code() == 403) {
+            KubeletAuthorizer.require(authorize(exchange, request, path), request);
+            page = switch (path[0]) {
+                case "metrics" -> request.method().equals("GET") ? pages.metrics(request.path()) : null;
+                case "healthz" -> pages.find(request);
+                default -> null;
+            };
         }
-        ComponentPages.Page page = pages.find(request);
         if (page != null) {
             exchange.answer(page);
             return;
@@ -85,6 +75,11 @@ final class KubeletApi {
             case "pods", "runningpods", "stats", "metrics" -> node(exchange, String.join("/", path));
             default -> throw notFound();
         }
+    }
+
+    /** The metrics of the process may also be read with the same permission as at the other components. */
+    private static boolean isScrape(Exchange exchange) {
+        return exchange.path().startsWith("/metrics") && exchange.header(NODE_HEADER).isEmpty();
     }
 
     private static Refusal notFound() {

@@ -199,7 +199,7 @@ final class BuiltIns {
         try (Buffer line = new Buffer(shell.budget)) {
             boolean complete = readLine(shell, raw, line);
             String text = line.text();
-            String separators = shell.separators();
+            String separators = shell.parameters.separators();
             shell.budget.spend(Fields.work(text, separators));
             Fields fields = new Fields(text, separators);
             for (String name : names.subList(0, names.size() - 1)) {

@@ -20,7 +20,7 @@ final class Expansion {
 
     private Expansion(Interpreter shell) {
         this.shell = shell;
-        this.separators = shell.separators();
+        this.separators = shell.parameters.separators();
     }
 
     /** The fields that some words give. */
@@ -75,7 +75,7 @@ final class Expansion {
     private long sum(Word expression) throws IOException, InterruptedException {
         String text = text(shell, expression);
         shell.budget.spend(text.length());
-        return Arithmetic.evaluate(text, shell.names());
+        return Arithmetic.evaluate(text, shell.parameters);
     }
 
     private void expand(Part.Variable variable, boolean splits) throws IOException, InterruptedException {
@@ -84,7 +84,7 @@ final class Expansion {
             addArguments(name.equals("@"), variable.quoted(), splits);
             return;
         }
-        String value = shell.value(name);
+        String value = shell.parameters.value(name);
         String operator = variable.operator();
         boolean missing = value == null || operator.startsWith(":") && value.isEmpty();
         switch (operator) {
@@ -112,7 +112,7 @@ final class Expansion {
                     throw new ShellException(name + ": " + (message.isEmpty() ? "parameter not set" : message));
                 }
             }
-            default -> value = shell.required(name, value);
+            default -> value = shell.parameters.required(name, value);
         }
         String known = value == null ? "" : value;
         add(switch (operator) {
@@ -145,7 +145,7 @@ final class Expansion {
         List<String> arguments = shell.arguments;
         if (!splits || quoted && !each) {
             String separator = each ? " " : separators.isEmpty() ? "" : separators.substring(0, 1);
-            add(shell.joinArguments(separator), true, false);
+            add(shell.parameters.joinArguments(separator), true, false);
             return;
         }
         if (arguments.isEmpty() && field.isEmpty()) {

@@ -23,8 +23,6 @@ final class Interpreter {
     /** What a command costs beside the characters that it produces. */
     private static final int COMMAND_WORK = 10;
     private static final int NOT_FOUND = 127;
-    /** Variables that shells fill themselves. */
-    private static final Set<String> COMPUTED = Set.of("RANDOM", "SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
 
     /** As {@code set} switches them. */
     enum Option {
@@ -57,6 +55,7 @@ final class Interpreter {
     final Sandbox sandbox;
     final Budget budget;
     final Variables variables;
+    final Parameters parameters = new Parameters(this);
     final Set<Option> options = EnumSet.noneOf(Option.class);
     private final Map<String, Command.Function> functions = new HashMap<>();
     /** The memory of what this shell retains besides its variables. */
@@ -114,36 +113,6 @@ final class Interpreter {
 
     // ---- values
 
-    /** The value of a variable or of what is called like one; null if it is not set. */
-    @Nullable
-    String value(String variable) {
-        char first = variable.charAt(0);
-        if (first >= '0' && first <= '9') {
-            int index = variable.length() > 9 ? Integer.MAX_VALUE : Integer.parseInt(variable);
-            return index == 0 ? name : index <= arguments.size() ? arguments.get(index - 1) : null;
-        }
-        return switch (variable) {
-            case "?" -> Integer.toString(status);
-            case "#" -> Integer.toString(arguments.size());
-            case "@", "*" -> joinArguments(" ");
-            case "$" -> "1";
-            case "!" -> null;
-            case "-" -> letters();
-            default -> {
-                String value = variables.get(variable);
-                if (value == null && (COMPUTED.contains(variable) || sandbox.container.hides(variable))) {
-                    sandbox.lose();
-                }
-                yield value;
-            }
-        };
-    }
-
-    String joinArguments(String separator) {
-        arguments.forEach(argument -> budget.allocate(argument.length()));
-        return String.join(separator, arguments);
-    }
-
     void setArguments(List<String> words) {
         long bytes = words.stream().mapToLong(word -> Budget.bytes(word.length())).sum();
         frame.memory.add(bytes - frame.argumentBytes);
@@ -166,26 +135,6 @@ final class Interpreter {
         retain(function.bytes() - (before == null ? 0 : before.bytes()));
     }
 
-    /** The characters at which fields are split. */
-    String separators() {
-        return variables.all().getOrDefault("IFS", " \t\n");
-    }
-
-    private String letters() {
-        StringBuilder letters = new StringBuilder();
-        options.forEach(option -> letters.append(option.letter));
-        return letters.toString().strip();
-    }
-
-    /** @throws ShellException if there must be a value and is none */
-    @Nullable
-    String required(String variable, @Nullable String value) throws ShellException {
-        if (value == null && options.contains(Option.NOUNSET)) {
-            throw new ShellException(variable + ": parameter not set");
-        }
-        return value;
-    }
-
     void set(String variable, @Nullable String value) throws ShellException {
         variables.set(variable, value);
     }
@@ -197,22 +146,6 @@ final class Interpreter {
             frame.memory.add(Variables.bytes(variable, value == null ? "" : value));
             frame.hidden.put(variable, value);
         }
-    }
-
-    Arithmetic.Names names() {
-        return new Arithmetic.Names() {
-            @Override
-            public @Nullable String get(String variable) throws ShellException {
-                String value = value(variable);
-                budget.spend(value == null ? 0 : value.length());
-                return required(variable, value);
-            }
-
-            @Override
-            public void set(String variable, String value) throws ShellException {
-                variables.set(variable, value);
-            }
-        };
     }
 
     /** What commands print, without empty lines at the end. */

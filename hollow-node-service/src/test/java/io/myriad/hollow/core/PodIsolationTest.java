@@ -99,6 +99,16 @@ class PodIsolationTest {
     }
 
     @Test
+    void aPodWhoseStatusIsTooLargeFailsInsteadOfBeingWrittenAgain() {
+        node.see("", CONTAINERS, "");
+        node.api.take();
+        node.tell(new NodeInput.PodWritten(0, "uid-web", 413));
+        node.pass(5_000);
+        assertThat(node.api.podPatches).hasSize(2);
+        assertThat(node.status().path("message").asString()).endsWith("its status is too large to be stored");
+    }
+
+    @Test
     void anErrorInTheExecutorFailsThePod() {
         node.executorIsBusy = true;
         node.see("", JOB.formatted("['true']"), "");

@@ -1,0 +1,73 @@
+package io.myriad.hollow.shell;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/** What a dollar sign stands for in a shell: its variables, its arguments and the special parameters. */
+record Parameters(Interpreter shell) implements Arithmetic.Names {
+    /** Variables that shells fill themselves. */
+    private static final Set<String> COMPUTED = Set.of("RANDOM", "SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
+
+    /** The value of a parameter; null if it is not set. */
+    @Nullable
+    String value(String name) {
+        char first = name.charAt(0);
+        if (first >= '0' && first <= '9') {
+            int index = name.length() > 9 ? Integer.MAX_VALUE : Integer.parseInt(name);
+            return index == 0 ? shell.name : index <= shell.arguments.size() ? shell.arguments.get(index - 1) : null;
+        }
+        return switch (name) {
+            case "?" -> Integer.toString(shell.status());
+            case "#" -> Integer.toString(shell.arguments.size());
+            case "@", "*" -> joinArguments(" ");
+            case "$" -> "1";
+            case "!" -> null;
+            case "-" -> letters();
+            default -> {
+                String value = shell.variables.get(name);
+                if (value == null && (COMPUTED.contains(name) || shell.sandbox.container.hides(name))) {
+                    shell.sandbox.lose();
+                }
+                yield value;
+            }
+        };
+    }
+
+    String joinArguments(String separator) {
+        shell.arguments.forEach(argument -> shell.budget.allocate(argument.length()));
+        return String.join(separator, shell.arguments);
+    }
+
+    /** The characters at which fields are split. */
+    String separators() {
+        return shell.variables.all().getOrDefault("IFS", " \t\n");
+    }
+
+    private String letters() {
+        StringBuilder letters = new StringBuilder();
+        shell.options.forEach(option -> letters.append(option.letter));
+        return letters.toString().strip();
+    }
+
+    /** @throws ShellException if there must be a value and is none */
+    @Nullable
+    String required(String name, @Nullable String value) throws ShellException {
+        if (value == null && shell.options.contains(Interpreter.Option.NOUNSET)) {
+            throw new ShellException(name + ": parameter not set");
+        }
+        return value;
+    }
+
+    @Override
+    public @Nullable String get(String name) throws ShellException {
+        String value = value(name);
+        shell.budget.spend(value == null ? 0 : value.length());
+        return required(name, value);
+    }
+
+    @Override
+    public void set(String name, String value) throws ShellException {
+        shell.variables.set(name, value);
+    }
+}
