@@ -61,12 +61,6 @@ public final class ComponentPages {
      */
     public record Request(String method, String path, @Nullable String query, @Nullable X509Certificate certificate,
             @Nullable String authorization, String accept) {
-        /** A request that accepts anything. */
-        public Request(String method, String path, @Nullable String query, @Nullable X509Certificate certificate,
-                @Nullable String authorization) {
-            this(method, path, query, certificate, authorization, "");
-        }
-
         /** The bearer token, or null. */
         public @Nullable String token() {
             return authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())

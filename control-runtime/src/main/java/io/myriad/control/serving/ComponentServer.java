@@ -17,6 +17,7 @@ public final class ComponentServer implements AutoCloseable {
     public static ComponentServer start(Serving serving, ComponentPages pages) throws IOException {
         ComponentServer component = new ComponentServer();
         component.server.listen(serving, exchange -> {
+            exchange.query(); // rejects a malformed query
             ComponentPages.Page page = pages.find(exchange.asked());
             exchange.answer(page == null ? ComponentPages.Page.text(404, "404 page not found\n") : page);
         });

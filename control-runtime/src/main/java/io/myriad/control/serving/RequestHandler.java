@@ -1,6 +1,7 @@
 package io.myriad.control.serving;
 
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -14,13 +15,14 @@ import org.slf4j.LoggerFactory;
 /** Has the requests of one connection answered, one at a time. */
 public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger log = LoggerFactory.getLogger(RequestHandler.class);
+    private static final String BAD_REQUEST = "400 Bad Request";
 
     private final Consumer<ServerExchange> handler;
     private final Executor threads;
     private volatile boolean busy;
 
     /** @param threads run the handler */
-    public RequestHandler(Consumer<ServerExchange> handler, Executor threads) {
+    RequestHandler(Consumer<ServerExchange> handler, Executor threads) {
         this.handler = handler;
         this.threads = threads;
     }
@@ -37,12 +39,17 @@ public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRe
     }
 
     private void serve(ServerExchange exchange) {
-        if (!exchange.hasValidTarget()) {
-            exchange.answer(400, "400 Bad Request");
+        if (!exchange.hasValidPath()) {
+            exchange.answer(400, BAD_REQUEST);
             return;
         }
         try {
             handler.accept(exchange);
+        } catch (ServerExchange.MalformedQueryException e) {
+            exchange.answer(400, BAD_REQUEST);
+        } catch (CancellationException clientLeft) {
+            log.debug("The client of {} {} has left", exchange.method(), exchange.path());
+            exchange.channel().close();
         } catch (RuntimeException | Error e) {
             log.warn("Failed to answer {} {}", exchange.method(), exchange.path(), e);
             exchange.answer(500, "Internal Server Error: " + e.getMessage());

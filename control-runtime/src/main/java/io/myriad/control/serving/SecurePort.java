@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -108,8 +110,14 @@ public final class SecurePort implements AutoCloseable {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setWantClientAuth(wantsCertificates);
         engine.setSSLParameters(parameters);
-        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS),
-                new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX), new RequestHandler(handler, threads));
+        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS));
+        serveHttp(channel.pipeline(), handler, threads);
+    }
+
+    /** Adds the handlers that come after TLS. */
+    public static void serveHttp(ChannelPipeline pipeline, Consumer<ServerExchange> handler, Executor threads) {
+        pipeline.addLast(new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX),
+                new RequestHandler(handler, threads));
     }
 
     /** The port that is listened on. */

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.netty.buffer.Unpooled;
@@ -26,6 +28,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A request at a {@link SecurePort}, and its answer. */
 public final class ServerExchange {
+    /** The query has an invalid escape sequence. */
+    static final class MalformedQueryException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        MalformedQueryException(Throwable cause) {
+            super(cause);
+        }
+    }
+
     private final Channel channel;
     private final String method;
     private final String target;
@@ -42,7 +53,8 @@ public final class ServerExchange {
         this.target = request.uri();
         this.query = new QueryStringDecoder(request.uri());
         this.headers = request.headers();
-        this.keepAlive = HttpUtil.isKeepAlive(request);
+        // What a handler has reserved for an upgrade that it then refuses is freed when the connection closes.
+        this.keepAlive = HttpUtil.isKeepAlive(request) && !headers.contains(HttpHeaderNames.UPGRADE);
         this.certificate = certificate(ctx);
         this.done = done;
     }
@@ -57,12 +69,10 @@ public final class ServerExchange {
         }
     }
 
-    /** Whether path and query can be decoded. */
-    boolean hasValidTarget() {
+    /** Whether the path is absolute and can be decoded. */
+    boolean hasValidPath() {
         try {
-            query.path();
-            query.parameters();
-            return true;
+            return query.path().startsWith("/");
         } catch (IllegalArgumentException malformed) {
             return false;
         }
@@ -82,8 +92,33 @@ public final class ServerExchange {
         return query.path();
     }
 
+    /** The decoded query. If it is malformed, this throws an exception that the server answers with 400. */
     public Map<String, List<String>> query() {
-        return query.parameters();
+        try {
+            return query.parameters();
+        } catch (IllegalArgumentException malformed) {
+            throw new MalformedQueryException(malformed);
+        }
+    }
+
+    /** Runs a task when the connection is closed. */
+    public void onClose(Runnable task) {
+        channel.closeFuture().addListener(closed -> task.run());
+    }
+
+    /**
+     * Waits for a result.
+     *
+     * @throws CancellationException if the client leaves first, which cancels the work
+     */
+    public <T> T await(CompletableFuture<T> result) {
+        ChannelFutureListener cancel = closed -> result.cancel(false);
+        channel.closeFuture().addListener(cancel);
+        try {
+            return result.join();
+        } finally {
+            channel.closeFuture().removeListener(cancel);
+        }
     }
 
     /** A header's value, or empty. */

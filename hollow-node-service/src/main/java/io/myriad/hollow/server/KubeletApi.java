@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
+import io.myriad.control.serving.ServerExchange;
 import io.myriad.metrics.MetricsText;
 
 /** Answers a kubelet's paths, for all nodes of the process. Thread-safe. */
@@ -46,8 +47,15 @@ final class KubeletApi {
         this.clock = clock;
     }
 
-    /** @throws Refusal when the request is not served */
-    void serve(Exchange exchange) {
+    void serve(ServerExchange exchange) {
+        try {
+            route(exchange);
+        } catch (Refusal refusal) {
+            exchange.answer(refusal.code, refusal.text());
+        }
+    }
+
+    private void route(ServerExchange exchange) {
         ComponentPages.Request request = exchange.asked();
         String[] path = exchange.path().substring(1).split("/", -1);
         ComponentPages.Page page = OPEN_PATHS.contains(path[0]) || isScrape(exchange) ? pages.find(request) : null;
@@ -78,7 +86,7 @@ final class KubeletApi {
     }
 
     /** The metrics of the process may also be read with the same permission as at the other components. */
-    private static boolean isScrape(Exchange exchange) {
+    private static boolean isScrape(ServerExchange exchange) {
         return exchange.path().startsWith("/metrics") && exchange.header(NODE_HEADER).isEmpty();
     }
 
@@ -87,7 +95,8 @@ final class KubeletApi {
     }
 
     /** A request without the header needs access to all nodes, or to the node of the pod that it names. */
-    private ClientAuthorizer.Decision authorize(Exchange exchange, ComponentPages.Request request, String... path) {
+    private ClientAuthorizer.Decision authorize(ServerExchange exchange, ComponentPages.Request request,
+            String... path) {
         String node = exchange.header(NODE_HEADER);
         ClientAuthorizer.Decision decision = authorizer.decide(request, node);
         if (decision != ClientAuthorizer.Decision.NO || !node.isEmpty() || !POD_PATHS.contains(path[0])
@@ -103,7 +112,7 @@ final class KubeletApi {
     }
 
     /** The pod that a path names; it has to have so many parts. */
-    private ObjectNode pod(Exchange exchange, String[] path, int parts) {
+    private ObjectNode pod(ServerExchange exchange, String[] path, int parts) {
         if (path.length != parts) {
             throw notFound();
         }
@@ -111,7 +120,7 @@ final class KubeletApi {
     }
 
     /** A kubelet knows only the pods of its own node. */
-    private ObjectNode pod(Exchange exchange, String namespace, String name) {
+    private ObjectNode pod(ServerExchange exchange, String namespace, String name) {
         ObjectNode pod = pods.pod(namespace, name);
         String node = exchange.header(NODE_HEADER);
         if (pod == null || !nodes.test(nodeOf(pod)) || !node.isEmpty() && !node.equals(nodeOf(pod))) {
@@ -122,7 +131,7 @@ final class KubeletApi {
 
     // ---- logs
 
-    private void logs(Exchange exchange, String... path) {
+    private void logs(ServerExchange exchange, String... path) {
         Instant now = clock.instant();
         LogOptions options = LogOptions.parse(exchange.query(), now);
         ObjectNode pod = pod(exchange, path, 4);
@@ -143,7 +152,7 @@ final class KubeletApi {
     // ---- nodes
 
     /** Answers for a node as a whole, which the path does not name. */
-    private void node(Exchange exchange, String path) {
+    private void node(ServerExchange exchange, String path) {
         String node = exchange.header(NODE_HEADER);
         if (!nodes.test(node)) {
             throw new Refusal(node.isEmpty() ? 400 : 404, node.isEmpty()
@@ -164,7 +173,7 @@ final class KubeletApi {
         }
     }
 
-    private static void json(Exchange exchange, ObjectNode answer) {
+    private static void json(ServerExchange exchange, ObjectNode answer) {
         exchange.answer(200, "application/json", answer.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -176,7 +185,7 @@ final class KubeletApi {
     }
 
     /** {@code /podProxy/NAMESPACE/POD/PORT/...}: the API server passes on requests for {@code pods/proxy} and {@code services/proxy}. */
-    private void podProxy(Exchange exchange, String... path) {
+    private void podProxy(ServerExchange exchange, String... path) {
         String[] encoded = exchange.target().split("/", 6);
         if (path.length < 5 || encoded.length < 6) {
             throw notFound();

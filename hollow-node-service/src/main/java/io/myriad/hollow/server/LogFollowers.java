@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
+import io.myriad.control.serving.ServerExchange;
 import io.myriad.hollow.program.MemoryPool;
 
 /**
@@ -81,7 +82,7 @@ final class LogFollowers {
     }
 
     /** Makes room for one more until its connection is closed, or refuses it. */
-    void admit(Exchange exchange, String namespace, ContainerLog followed) {
+    void admit(ServerExchange exchange, String namespace, ContainerLog followed) {
         if (size.incrementAndGet() > FOLLOWERS_MAX) {
             size.decrementAndGet();
             throw new Refusal(429, "too many clients follow logs: " + FOLLOWERS_MAX);

@@ -21,6 +21,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.control.serving.ServerExchange;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
@@ -61,7 +62,7 @@ final class Sessions {
     }
 
     /** Counts a session until its connection is closed, or refuses it. */
-    private void admit(Exchange exchange, JsonNode pod) {
+    private void admit(ServerExchange exchange, JsonNode pod) {
         String namespace = namespace(pod);
         synchronized (this) {
             if (size >= SESSIONS_MAX) {
@@ -85,7 +86,7 @@ final class Sessions {
     }
 
     /** Runs the command of a request in a container. */
-    void exec(Exchange exchange, JsonNode pod, String name) {
+    void exec(ServerExchange exchange, JsonNode pod, String name) {
         JsonNode container = running(pod, name);
         List<String> command = exchange.query().getOrDefault("command", List.of());
         if (command.isEmpty()) {
@@ -97,7 +98,7 @@ final class Sessions {
     }
 
     /** Connects a client to a container: to a shell if it has an open input, else to its log. */
-    void attach(Exchange exchange, JsonNode pod, String name) {
+    void attach(ServerExchange exchange, JsonNode pod, String name) {
         JsonNode container = running(pod, name);
         Set<CommandStream> streams = streams(exchange.query());
         if (streams.contains(CommandStream.STDIN) && container.path("stdin").asBoolean(false)) {
@@ -110,8 +111,9 @@ final class Sessions {
         Instant now = clock.instant();
         ContainerLog log = logs.of(exchange::await, pod, name, ContainerRun.find(pod, name, false));
         LogCursor cursor = new LogCursor(log, LogOptions.parse(Map.of("tailLines", List.of("0")), now), now);
-        if (!exchange.upgrade().isRequested()) {
-            throw exchange.upgrade().refusal();
+        Upgrade upgrade = new Upgrade(exchange);
+        if (!upgrade.isRequested()) {
+            throw upgrade.refusal();
         }
         followers.admit(exchange, namespace(pod), log);
         start(exchange, pod, streams, (in, client) -> followers.add(namespace(pod),
@@ -172,9 +174,9 @@ final class Sessions {
         client.channel().closeFuture().addListener(closed -> session.cancel(false));
     }
 
-    private void start(Exchange exchange, JsonNode pod, Set<CommandStream> streams,
+    private void start(ServerExchange exchange, JsonNode pod, Set<CommandStream> streams,
             BiConsumer<ClientInput, CommandClient> program) {
-        Upgrade upgrade = exchange.upgrade();
+        Upgrade upgrade = new Upgrade(exchange);
         boolean webSocket = upgrade.offersWebSocket(WebSocketCommand.PROTOCOLS);
         if (!webSocket && !upgrade.offersSpdy(SpdyCommand.PROTOCOL)) {
             throw upgrade.refusal();
@@ -208,8 +210,8 @@ final class Sessions {
     }
 
     /** Forwards ports to a pod. */
-    void forward(Exchange exchange, JsonNode pod, Function<String, PodPage> pages) {
-        Upgrade upgrade = exchange.upgrade();
+    void forward(ServerExchange exchange, JsonNode pod, Function<String, PodPage> pages) {
+        Upgrade upgrade = new Upgrade(exchange);
         if (upgrade.offersWebSocket(TUNNEL)) {
             admit(exchange, pod);
             upgrade.toWebSocket(TUNNEL, channel -> {

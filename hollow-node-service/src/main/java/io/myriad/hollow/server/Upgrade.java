@@ -26,6 +26,9 @@ import io.netty.handler.codec.spdy.SpdyVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.control.serving.RequestHandler;
+import io.myriad.control.serving.ServerExchange;
+
 /** Switches a connection from HTTP to the protocol that its request asks for. */
 final class Upgrade {
     private static final Logger log = LoggerFactory.getLogger(Upgrade.class);
@@ -38,10 +41,10 @@ final class Upgrade {
     private final String target;
     private final HttpHeaders headers;
 
-    Upgrade(Channel channel, String target, HttpHeaders headers) {
-        this.channel = channel;
-        this.target = target;
-        this.headers = headers;
+    Upgrade(ServerExchange exchange) {
+        this.channel = exchange.channel();
+        this.target = exchange.target();
+        this.headers = exchange.headers();
     }
 
     /** Makes the handlers of the connection once it speaks the new protocol. On its event loop. */

@@ -24,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
+import io.myriad.control.serving.SecurePort;
 import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
 
@@ -70,9 +71,9 @@ final class EmbeddedKubelet implements PodReader, AutoCloseable {
         ContainerLogs logs = new ContainerLogs(this, programs);
         LogFollowers followers = new LogFollowers(this, clock, channel.eventLoop(), Runnable::run, memory);
         ClientAuthorizer authorizer = new ClientAuthorizer((resource, review) -> ALLOWED, () -> 0);
-        KubeletServer.serveHttp(channel.pipeline(), new KubeletApi(new ComponentPages(Map.of(), () -> "", authorizer),
+        SecurePort.serveHttp(channel.pipeline(), new KubeletApi(new ComponentPages(Map.of(), () -> "", authorizer),
                 new KubeletAuthorizer(authorizer), this, "node-1"::equals, logs, followers,
-                new Sessions(this, logs, followers, clock, programs, memory), clock), Runnable::run);
+                new Sessions(this, logs, followers, clock, programs, memory), clock)::serve, Runnable::run);
         if (protocol != Protocol.NONE) {
             assertThat(send(protocol.request.getBytes(StandardCharsets.US_ASCII))).startsWith("HTTP/1.1 101");
         }
