@@ -44,6 +44,53 @@ class InfrastructureControllersTest extends ControllersFixture {
                 + "'ports':[{'name':'pg','containerPort':5432}]}]" + more + "}}");
     }
 
+    private void simulatedClaim(String namespace, String name, String source) {
+        create(Resources.PERSISTENT_VOLUME_CLAIMS, namespace, "{'apiVersion':'v1','kind':'PersistentVolumeClaim',"
+                + meta(name) + ",'spec':{'storageClassName':'sources','accessModes':['ReadWriteOnce'],"
+                + "'resources':{'requests':{'storage':'1Gi'}},'dataSourceRef':" + source + "}}");
+    }
+
+    private JsonNode claim(String namespace, String name) {
+        return get(Resources.PERSISTENT_VOLUME_CLAIMS, namespace, name);
+    }
+
+    @Test
+    void simulatedVolumesWaitForTheirDataSources() {
+        String ns = namespace("sources");
+        create(Resources.STORAGE_CLASSES, "", "{'apiVersion':'storage.k8s.io/v1','kind':'StorageClass',"
+                + meta("sources") + ",'provisioner':'simulated.myriad.io','allowedTopologies':"
+                + "[{'matchLabelExpressions':[{'key':'rack','values':['a']}]}]}");
+        simulatedClaim(ns, "populated", "{'apiGroup':'example.com','kind':'Archive','name':'a'}");
+        simulatedClaim(ns, "clone", "{'kind':'PersistentVolumeClaim','name':'original'}");
+        simulatedClaim(ns, "restored", "{'apiGroup':'snapshot.storage.k8s.io','kind':'VolumeSnapshot','name':'s'}");
+        String failed = "failed to provision volume with StorageClass \"sources\": error getting handle for DataSource Type ";
+        Await.until("two warnings", () -> list(Resources.EVENTS, ns, "").stream()
+                .filter(event -> event.path("reason").asString().equals("ProvisioningFailed"))
+                .map(event -> event.path("message").asString()).sorted().toList()
+                .equals(List.of(failed + "PersistentVolumeClaim by Name original: the source claim does not exist",
+                        failed + "VolumeSnapshot by Name s: the snapshot does not exist")));
+        assertThat(List.of("clone", "restored")).noneMatch(name -> claim(ns, name).path("spec").has("volumeName"));
+
+        simulatedClaim(ns, "original", "null");
+        create(new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions"), "",
+                """
+                        {'apiVersion':'apiextensions.k8s.io/v1','kind':'CustomResourceDefinition','metadata':{
+                          'name':'volumesnapshots.snapshot.storage.k8s.io','annotations':{'api-approved.kubernetes.io':'unapproved'}},
+                         'spec':{'group':'snapshot.storage.k8s.io','scope':'Namespaced',
+                          'names':{'plural':'volumesnapshots','kind':'VolumeSnapshot'},
+                          'versions':[{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':{'type':'object'}}}]}}""");
+        GroupVersionResource snapshots = new GroupVersionResource("snapshot.storage.k8s.io", "v1", "volumesnapshots");
+        Await.until("snapshots are served", () -> plane.client.find(path(snapshots, ns)) != null);
+        create(snapshots, ns, "{'apiVersion':'snapshot.storage.k8s.io/v1','kind':'VolumeSnapshot'," + meta("s") + "}");
+        for (String name : List.of("clone", "restored")) {
+            Await.until(name + " is bound", () -> claim(ns, name).at("/status/phase").asString().equals("Bound"));
+        }
+        assertThat(claim(ns, "populated").at("/status/phase").asString()).isEqualTo("Pending");
+        assertThat(get(Resources.PERSISTENT_VOLUMES, "", claim(ns, "clone").at("/spec/volumeName").asString())
+                .at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0"))
+                .isEqualTo(Samples.json("{'key':'rack','operator':'In','values':['a']}"));
+    }
+
     @Test
     void endpointsFollowPods() {
         String ns = namespace("endpoints");

@@ -1,15 +1,20 @@
 package io.myriad.controller.simulatedstorage;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
@@ -33,6 +38,12 @@ public final class SimulatedProvisioner implements Controller {
     private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final int WORKERS = 8;
+    /** How often a data source that cannot be used is checked again. Snapshots are not watched: their CRD is optional. */
+    private static final long SOURCE_POLL_MILLIS = 1_000;
+    /** The name of a data source is not validated, and must not change the meaning of a field selector. */
+    private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9.-]{1,253}");
+    private static final GroupVersionResource SNAPSHOTS = new GroupVersionResource(DataSource.SNAPSHOT_GROUP, "v1",
+            "volumesnapshots");
 
     private final ControllerContext context;
     private final Informer<VolumeClaim> claims;
@@ -42,6 +53,8 @@ public final class SimulatedProvisioner implements Controller {
     private final EventRecorder recorder;
     private final ControlLoop<ObjectKey> claimLoop;
     private final ControlLoop<ObjectKey> volumeLoop;
+    /** The UID and the last event of each claim that waits for its data source, so that polling repeats no event. */
+    private final Map<ObjectKey, String> reported = new ConcurrentHashMap<>();
 
     public SimulatedProvisioner(ControllerContext context) {
         this.context = context;
@@ -64,6 +77,7 @@ public final class SimulatedProvisioner implements Controller {
 
     @Override
     public void start() {
+        reported.clear();
         claimLoop.start();
         volumeLoop.start();
     }
@@ -75,6 +89,7 @@ public final class SimulatedProvisioner implements Controller {
 
     /** The binder writes the provisioner's name into claims that need a volume, the scheduler the node that needs it. */
     private long provide(ObjectKey key) {
+        String lastReport = reported.remove(key);
         VolumeClaim claim = claims.get(key);
         if (claim != null && claim.grows()) {
             ApiErrors.ignoreNotFound(() -> resize(claim));
@@ -95,6 +110,20 @@ public final class SimulatedProvisioner implements Controller {
                 || volumes.get("", SimulatedVolume.name(tree)) != null) {
             return Reconciler.DONE;
         }
+        DataSource source = DataSource.of(tree);
+        if (source != null && !source.isClaim() && !source.isSnapshot()) {
+            return Reconciler.DONE; // a volume populator creates the volume
+        }
+        String problem = source == null ? "" : problem(claim, source);
+        if (!problem.isEmpty()) {
+            String report = claim.meta().uid() + problem;
+            if (!report.equals(lastReport)) {
+                recorder.record(Event.warning(claim.object().reference(), "ProvisioningFailed",
+                        "failed to provision volume with StorageClass \"" + storageClass.name() + "\": " + problem));
+            }
+            reported.put(key, report);
+            return SOURCE_POLL_MILLIS;
+        }
         recorder.record(Event.normal(claim.object().reference(), "Provisioning",
                 "External provisioner is provisioning volume for claim \"" + key + "\""));
         ObjectNode volume = SimulatedVolume.of(tree, storageClass.object().tree(), nodes.get("", node));
@@ -108,6 +137,41 @@ public final class SimulatedProvisioner implements Controller {
         recorder.record(Event.normal(claim.object().reference(), "ProvisioningSucceeded",
                 "Successfully provisioned volume " + SimulatedVolume.name(tree)));
         return Reconciler.DONE;
+    }
+
+    /** Why a claim or a snapshot cannot be the source of a claim, or empty. */
+    private String problem(VolumeClaim claim, DataSource source) {
+        String namespace = claim.meta().namespace();
+        String problem;
+        if (source.isClaim()) {
+            VolumeClaim original = claims.get(namespace, source.name());
+            problem = DataSource.cloneProblem(claim, original,
+                    original == null ? null : volumes.get("", original.volumeName()));
+        } else {
+            problem = snapshotExists(namespace, source.name()) ? "" : "the snapshot does not exist";
+        }
+        return problem.isEmpty()
+                ? ""
+                : "error getting handle for DataSource Type " + source.kind() + " by Name " + source.name() + ": "
+                        + problem;
+    }
+
+    /** Uses a list, which the role of the controller manager allows for every resource. */
+    private boolean snapshotExists(String namespace, String name) {
+        if (!OBJECT_NAME.matcher(name).matches()) {
+            return false;
+        }
+        try {
+            return !context.client()
+                    .list(ApiPath.of(SNAPSHOTS).in(namespace), Selection.fields("metadata.name=" + name),
+                            0, "")
+                    .items().isEmpty();
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private void resize(VolumeClaim claim) {

@@ -1,6 +1,5 @@
 package io.myriad.controller.simulatedstorage;
 
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -13,9 +12,6 @@ import io.myriad.controller.model.Node;
 
 /** The volume that is made for a claim. Pure. */
 final class SimulatedVolume {
-    /** Labels of a node that others need as well to use its volumes. Real nodes cannot mount them. */
-    private static final List<String> TOPOLOGY = List.of("myriad.io/simulated", "topology.kubernetes.io/zone");
-
     private SimulatedVolume() {}
 
     static String name(JsonNode claim) {
@@ -25,7 +21,7 @@ final class SimulatedVolume {
     /**
      * The volume, as large as the claim wants it.
      *
-     * @param node where it is needed first, or null: it can be reached from nodes like this one, or from everywhere
+     * @param node the node that the scheduler has selected, or null
      */
     static ObjectNode of(JsonNode claim, JsonNode storageClass, @Nullable Node node) {
         ObjectNode volume = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind",
@@ -46,13 +42,14 @@ final class SimulatedVolume {
         copy(wanted, spec, "volumeMode");
         copy(wanted, spec, "volumeAttributesClassName");
         copy(storageClass, spec, "mountOptions");
-        Map<String, String> labels = node == null ? Map.of() : node.meta().labels();
-        List<String> keys = TOPOLOGY.stream().filter(labels::containsKey).toList();
-        if (!keys.isEmpty()) {
+        Map<String, String> topology = VolumeTopology.choose(claim.path("metadata").path("name").asString(""),
+                storageClass.path("allowedTopologies"), node == null ? null : node.meta().labels());
+        if (!topology.isEmpty()) {
             ArrayNode expressions = spec.putObject("nodeAffinity").putObject("required").putArray("nodeSelectorTerms")
                     .addObject().putArray("matchExpressions");
-            keys.forEach(key -> expressions.addObject().put("key", key).put("operator", "In").putArray("values")
-                    .add(labels.get(key)));
+            topology.forEach(
+                    (key, value) -> expressions.addObject().put("key", key).put("operator", "In").putArray("values")
+                            .add(value));
         }
         return volume;
     }

@@ -1,0 +1,58 @@
+package io.myriad.controller.simulatedstorage;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.controller.model.Volume;
+import io.myriad.controller.model.VolumeClaim;
+
+/** The object from which a claim wants its volume to be filled. Pure. */
+record DataSource(String group, String kind, String name) {
+    static final String SNAPSHOT_GROUP = "snapshot.storage.k8s.io";
+
+    /** The source of a claim, or null if it wants an empty volume. */
+    static @Nullable DataSource of(JsonNode claim) {
+        JsonNode spec = claim.path("spec");
+        JsonNode source = spec.path(spec.hasNonNull("dataSourceRef") ? "dataSourceRef" : "dataSource");
+        return source.isObject()
+                ? new DataSource(source.path("apiGroup").asString(""), source.path("kind").asString(""),
+                        source.path("name").asString(""))
+                : null;
+    }
+
+    boolean isClaim() { return group.isEmpty() && kind.equals("PersistentVolumeClaim"); }
+
+    boolean isSnapshot() { return group.equals(SNAPSHOT_GROUP) && kind.equals("VolumeSnapshot"); }
+
+    /**
+     * Why a claim cannot be a clone of another, or empty.
+     *
+     * @param volume the volume of the source, or null
+     */
+    static String cloneProblem(VolumeClaim clone, @Nullable VolumeClaim source, @Nullable Volume volume) {
+        if (source == null) {
+            return "the source claim does not exist";
+        }
+        if (source.meta().terminating()) {
+            return "the source claim is being deleted";
+        }
+        if (!source.phase().equals("Bound") || volume == null) {
+            return "the source claim is not bound";
+        }
+        if (!volume.object().tree().path("spec").path("csi").path("driver").asString("")
+                .equals(SimulatedProvisioner.NAME)) {
+            return "the source volume does not belong to the driver " + SimulatedProvisioner.NAME;
+        }
+        if (!mode(source).equals(mode(clone))) {
+            return "the source claim has the volume mode " + mode(source) + ", not " + mode(clone);
+        }
+        return clone.requested().compareTo(source.requested()) < 0
+                ? "the requested size " + clone.requested() + " is less than that of the source claim, "
+                        + source.requested()
+                : "";
+    }
+
+    private static String mode(VolumeClaim claim) {
+        return claim.object().tree().path("spec").path("volumeMode").asString("Filesystem");
+    }
+}
