@@ -4,8 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -401,6 +400,7 @@ final class ApiNodeWriter implements NodeApi {
             }
         });
         informers.start();
+        pods.synced().thenRunAsync(() -> loop.accept(new NodeInput.PodsListed(node)), Thread::startVirtualThread);
         return pods.synced();
     }
 
@@ -430,15 +430,9 @@ final class ApiNodeWriter implements NodeApi {
             case CLAIM -> ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(object.namespace());
             case TRUST_BUNDLE -> ApiPath.of(TRUST_BUNDLES);
         };
-        send(node, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()), answer -> {
-            Set<String> keys = new HashSet<>();
-            if (answer.response != null) { // of a Secret nothing else is kept
-                ObjectNode tree = answer.response.tree();
-                keys.addAll(tree.path("data").propertyNames());
-                keys.addAll(tree.path("binaryData").propertyNames());
-            }
-            return new NodeInput.ObjectRead(node, object, answer.code, Set.copyOf(keys));
-        });
+        send(node, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()), answer -> NodeInput.ObjectRead
+                .of(node, object, answer.code,
+                        answer.response == null ? MissingNode.getInstance() : answer.response.tree()));
     }
 
     @Override

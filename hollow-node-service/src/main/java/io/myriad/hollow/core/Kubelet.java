@@ -86,6 +86,7 @@ final class Kubelet {
             case NodeInput.StatusWritten written -> statusWritten(written);
             case NodeInput.StatusDiffers differs -> statusDiffers(differs.version());
             case NodeInput.PodSeen seen -> podSeen(seen);
+            case NodeInput.PodsListed listed -> context.mounts().podsListed(index);
             case NodeInput.ObjectRead read -> context.objects().read(read);
             case NodeInput.CommandsRun run -> context.commands().finished(run);
             case NodeInput.PodWritten written -> {

@@ -35,7 +35,7 @@ public interface NodeApi {
     /** Reads the node's lease; {@link NodeInput.LeaseWritten} follows. */
     void readLease(int node, String name);
 
-    /** Follows the pods of a node; {@link NodeInput.PodSeen} follow. */
+    /** Follows the pods of a node; {@link NodeInput.PodSeen} follow, and one {@link NodeInput.PodsListed}. */
     void watchPods(int node, String name);
 
     /** Patches a pod's status; one {@link NodeInput.PodWritten} follows, whatever happens. */

@@ -1,8 +1,10 @@
 package io.myriad.hollow.core;
 
+import java.util.HashSet;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** What kubelets are told. Codes are HTTP's, 0 when no answer came. */
 public sealed interface NodeInput {
@@ -11,6 +13,9 @@ public sealed interface NodeInput {
 
     /** A pod of the node is as {@code now}, or gone. */
     record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements NodeInput {}
+
+    /** All pods that the node had when their watch began have been seen. */
+    record PodsListed(int node) implements NodeInput {}
 
     /**
      * The Node exists, or not.
@@ -50,8 +55,30 @@ public sealed interface NodeInput {
      * An object that pods refer to was read, or not.
      *
      * @param keys those of its data
+     * @param exclusiveVolume the volume of a claim, if only one node can use it at a time; else empty
      */
-    record ObjectRead(int node, ObjectName object, int code, Set<String> keys) implements NodeInput {}
+    record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume)
+            implements
+                NodeInput {
+        private static final String PROVISIONER = "simulated.myriad.io";
+        private static final Set<String> SHARED_MODES = Set.of("ReadWriteMany", "ReadOnlyMany");
+
+        /** Keeps only what kubelets need of an object, and so no value of a Secret. */
+        public static ObjectRead of(int node, ObjectName object, int code, JsonNode tree) {
+            Set<String> keys = new HashSet<>(tree.path("data").propertyNames());
+            keys.addAll(tree.path("binaryData").propertyNames());
+            return new ObjectRead(node, object, code, Set.copyOf(keys), exclusiveVolume(tree));
+        }
+
+        /** Other volumes than simulated ones may be of a type that is never attached, such as NFS or a host path. */
+        private static String exclusiveVolume(JsonNode claim) {
+            JsonNode spec = claim.path("spec");
+            boolean simulated = claim.path("metadata").path("annotations")
+                    .path("volume.kubernetes.io/storage-provisioner").asString("").equals(PROVISIONER);
+            return simulated && spec.path("accessModes").valueStream().map(JsonNode::asString)
+                    .noneMatch(SHARED_MODES::contains) ? spec.path("volumeName").asString("") : "";
+        }
+    }
 
     /**
      * The commands with a {@linkplain PodCommands#key key} were run, or not.

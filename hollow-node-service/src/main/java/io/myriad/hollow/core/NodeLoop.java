@@ -49,8 +49,9 @@ public final class NodeLoop {
         this.api = api;
         this.profile = profile;
         this.wheel = new TimingWheel(nowMillis);
-        KubeletContext context = new KubeletContext(profile, api, wheel, clock, random,
-                new ReferencedObjects(api, wheel), podWrites, new CommandResults(api));
+        ReferencedObjects objects = new ReferencedObjects(api, wheel);
+        KubeletContext context = new KubeletContext(profile, api, wheel, clock, random, objects,
+                new VolumeMounts(nodes, objects, wheel), podWrites, new CommandResults(api));
         this.kubelets = new Kubelet[nodes];
         for (int i = 0; i < nodes; i++) {
             kubelets[i] = new Kubelet(i, context);

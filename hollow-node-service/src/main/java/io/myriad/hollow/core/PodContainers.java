@@ -93,7 +93,7 @@ final class PodContainers {
     /** They are new on the node. */
     void create() {
         turned = worker.accepted();
-        containers = spec().initContainers().isEmpty() ? CREATING : INITIALIZING;
+        containers = creating();
         long delay = context().profile().podStartMillis();
         if (delay > 0) {
             worker.report();
@@ -101,6 +101,10 @@ final class PodContainers {
         } else {
             start();
         }
+    }
+
+    private ContainerState creating() {
+        return spec().initContainers().isEmpty() ? CREATING : INITIALIZING;
     }
 
     /** They were started by a process before this one. */
@@ -142,7 +146,12 @@ final class PodContainers {
     /** They start, or fail as the pod's annotations ask. */
     private void start(ReferencedObjects.@Nullable Missing missing) {
         if (missing != null && !missing.reference().volume().isEmpty()) {
-            hold(spec().initContainers().isEmpty() ? CREATING : INITIALIZING, missing.message());
+            hold(creating(), "FailedMount", missing.message());
+            return;
+        }
+        VolumeMounts.Result volumes = context().mounts().mount(worker, () -> setTimer(0, this::start));
+        if (!volumes.mounted()) {
+            hold(creating(), "FailedAttachVolume", volumes.conflict());
             return;
         }
         Behavior.Fault fault = spec().behavior().fault();
@@ -185,7 +194,7 @@ final class PodContainers {
             spec().behaving().forEach(container -> refuseImage(CONTAINERS, container));
         } else if (missing != null) {
             hold(new ContainerState.Waiting("CreateContainerConfigError", false, container -> missing.message()),
-                    missing.message());
+                    "Failed", missing.message());
         } else {
             backOffSeconds = 0;
             run();
@@ -216,7 +225,7 @@ final class PodContainers {
     }
 
     /** Something is missing that the pod refers to: looks again soon, and tells only what is new. */
-    private void hold(ContainerState waiting, String problem) {
+    private void hold(ContainerState waiting, String reason, String problem) {
         setTimer(SYNC_MILLIS, this::start);
         if (state == State.HELD && problem.equals(missingObject)) {
             return;
@@ -226,8 +235,8 @@ final class PodContainers {
         containers = waiting;
         if (haveSandbox()) {
             events().failed(pod(), problem);
-        } else {
-            events().warning(pod(), "FailedMount", problem);
+        } else if (!problem.isEmpty()) {
+            events().warning(pod(), reason, problem);
         }
         worker.report();
     }
@@ -474,6 +483,7 @@ final class PodContainers {
     void close() {
         state = State.ENDED;
         setTimer(0, null);
+        context().mounts().unmount(worker);
     }
 
     private ContainerState.Terminated ended(int exitCode) {

@@ -97,6 +97,9 @@ final class PodWorker {
         if (!now.problem().isEmpty()) {
             abandon(now.problem());
         }
+        if (state == State.NEW && !now.address().isEmpty()) {
+            kubelet.context.mounts().adopt(this); // a pod gets its address after its volumes are mounted
+        }
         if (now.terminating() && (state == State.NEW || state == State.ACTIVE)) {
             stop();
             return;

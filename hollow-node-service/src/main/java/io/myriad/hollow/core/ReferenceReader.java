@@ -1,6 +1,7 @@
 package io.myriad.hollow.core;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,8 @@ final class ReferenceReader {
                 reader.volume(name, volume);
             }
         }
+        // A kubelet mounts the volumes before it resolves the environment.
+        reader.found.sort(Comparator.comparing(reference -> reference.volume().isEmpty()));
         return List.copyOf(reader.found);
     }
 

@@ -29,6 +29,7 @@ final class ReferencedObjects {
         private boolean reading;
         private int code;
         private Set<String> keys = Set.of();
+        private String exclusiveVolume = "";
         private long freshUntil = Long.MIN_VALUE;
     }
 
@@ -76,6 +77,13 @@ final class ReferencedObjects {
         then.accept(null);
     }
 
+    /** The volume of a claim if only one node can use it at a time, else empty; null if the claim is not known. */
+    @Nullable
+    String exclusiveVolume(ObjectName claim) {
+        Entry entry = known.get(claim);
+        return entry == null || entry.code == 0 ? null : entry.exclusiveVolume;
+    }
+
     private void read(int node, ObjectName object, Entry entry) {
         if (!entry.reading) {
             entry.reading = true;
@@ -117,6 +125,7 @@ final class ReferencedObjects {
         entry.reading = false;
         entry.code = read.code();
         entry.keys = read.keys();
+        entry.exclusiveVolume = read.exclusiveVolume();
         entry.freshUntil = wheel.millis() + (read.code() == 404 ? MISSING_MILLIS : FRESH_MILLIS);
         List<Runnable> waiting = List.copyOf(entry.waiting);
         entry.waiting.clear();

@@ -26,7 +26,7 @@ class PodReferencesTest {
     }
 
     private void answer(int code, String... keys) {
-        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, Set.of(keys)));
+        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, Set.of(keys), ""));
     }
 
     private static List<Reference> references(TestNode node, String spec) {
@@ -82,13 +82,14 @@ class PodReferencesTest {
                 + "{'sources':[{'clusterTrustBundle':{'name':'t'}}]}},{'name':'unused','secret':{'secretName':'u'}}],"
                 + "'containers':[{'name':'c','envFrom':[{'secretRef':{'name':'e'}}],"
                 + "'volumeMounts':[{'name':'a'},{'name':'b'},{'name':'d'}]}]");
-        assertThat(found).extracting(Reference::missingObject).containsExactly("secret \"e\" not found",
+        assertThat(found).extracting(Reference::missingObject).containsExactly(
                 "MountVolume.SetUp failed for volume \"a\" : secret \"s\" not found",
                 "Unable to attach or mount volumes: unmounted volumes=[b], unattached volumes=[], failed to process"
                         + " volumes=[b]: error processing PVC default/p: failed to fetch PVC from API server:"
                         + " persistentvolumeclaims \"p\" not found",
-                "MountVolume.SetUp failed for volume \"d\" : clustertrustbundle.certificates.k8s.io \"t\" not found");
-        assertThat(found.get(1).missingKey())
+                "MountVolume.SetUp failed for volume \"d\" : clustertrustbundle.certificates.k8s.io \"t\" not found",
+                "secret \"e\" not found");
+        assertThat(found.getFirst().missingKey())
                 .isEqualTo("MountVolume.SetUp failed for volume \"a\" : references non-existent secret key: k");
     }
 

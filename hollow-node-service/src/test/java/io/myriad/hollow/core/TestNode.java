@@ -79,6 +79,10 @@ final class TestNode {
 
     /** A pod in JSON with single quotes. */
     PodView pod(String name, String metadata, String spec, String status) {
+        return pod(reader, name, metadata, spec, status);
+    }
+
+    static PodView pod(PodViewReader reader, String name, String metadata, String spec, String status) {
         ObjectNode pod = (ObjectNode) JsonMapper.shared().readTree(("{'metadata':{" + metadata + "},'spec':{" + spec
                 + "},'status':{" + status + "}}").replace('\'', '"'));
         pod.withObject("metadata").put("name", name).put("uid", "uid-" + name).put("namespace", "default");

@@ -1,0 +1,125 @@
+package io.myriad.hollow.core;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Which pods mount which claims, on all nodes of the process. It keeps an exclusive volume on one node at a time, as the
+ * attach/detach controller does for drivers that attach volumes. For the loop's thread.
+ *
+ * <p>After a restart any node may have a running pod with the volume, so exclusive volumes are not mounted until every
+ * node has listed its pods.
+ */
+final class VolumeMounts {
+    /** Nodes that have not listed their pods are no longer waited for when no node has for so long. */
+    static final long LISTING_PAUSE_MAX_MILLIS = 30_000;
+
+    /**
+     * The result of an attempt to mount a pod's claims.
+     *
+     * @param conflict the message of the event if another node has a volume, else empty
+     */
+    record Result(boolean mounted, String conflict) {
+        static final Result MOUNTED = new Result(true, "");
+        static final Result UNDECIDED = new Result(false, "");
+    }
+
+    private record Waiter(ObjectName claim, Runnable retry) {}
+
+    private final Map<PodWorker, Waiter> waiters = new LinkedHashMap<>();
+    private final Map<ObjectName, Set<PodWorker>> podsByClaim = new HashMap<>();
+    private final Map<PodWorker, List<ObjectName>> claimsByPod = new HashMap<>();
+    private final ReferencedObjects objects;
+    private final TimingWheel wheel;
+    private final BitSet unlistedNodes = new BitSet();
+    private long lastListedMillis;
+
+    VolumeMounts(int nodes, ReferencedObjects objects, TimingWheel wheel) {
+        this.objects = objects;
+        this.wheel = wheel;
+        unlistedNodes.set(0, nodes);
+    }
+
+    /** All pods that were on the node when the process started have been seen. */
+    void podsListed(int node) {
+        unlistedNodes.clear(node);
+        lastListedMillis = wheel.millis();
+    }
+
+    /**
+     * Mounts all claims of a pod or none, so that two pods never wait for each other. The claims must have been read.
+     *
+     * @param retry runs when the other node releases the volume, so that a waiting pod gets it before a new one
+     */
+    Result mount(PodWorker pod, Runnable retry) {
+        if (pod.pod().spec().references().isEmpty() || claimsByPod.containsKey(pod)) {
+            return Result.MOUNTED;
+        }
+        waiters.remove(pod);
+        for (ObjectName claim : claims(pod)) {
+            String volume = objects.exclusiveVolume(claim);
+            if (volume != null && volume.isEmpty()) {
+                continue;
+            }
+            Set<PodWorker> users = podsByClaim.getOrDefault(claim, Set.of());
+            if (users.isEmpty()) {
+                if (isListing()) {
+                    return Result.UNDECIDED;
+                }
+            } else if (users.stream().noneMatch(user -> user.kubelet().index == pod.kubelet().index)) {
+                waiters.put(pod, new Waiter(claim, retry));
+                return volume == null ? Result.UNDECIDED : conflict(volume, users);
+            }
+        }
+        adopt(pod);
+        return Result.MOUNTED;
+    }
+
+    private boolean isListing() {
+        return !unlistedNodes.isEmpty() && wheel.millis() - lastListedMillis < LISTING_PAUSE_MAX_MILLIS;
+    }
+
+    private static Result conflict(String volume, Set<PodWorker> users) {
+        return new Result(false, "Waiting for detach for volume \"" + volume + "\" Volume is already used by pod(s) "
+                + users.stream().map(user -> user.pod().name()).sorted().collect(Collectors.joining(", ")));
+    }
+
+    /** Records that a pod has its claims mounted, whichever other pods have. */
+    void adopt(PodWorker pod) {
+        List<ObjectName> claims = claims(pod);
+        if (!claims.isEmpty() && claimsByPod.putIfAbsent(pod, claims) == null) {
+            claims.forEach(claim -> podsByClaim.computeIfAbsent(claim, added -> new HashSet<>(2)).add(pod));
+        }
+    }
+
+    /** The pod has ended or is gone. */
+    void unmount(PodWorker pod) {
+        waiters.remove(pod);
+        List<ObjectName> claims = claimsByPod.remove(pod);
+        if (claims == null) {
+            return;
+        }
+        for (ObjectName claim : claims) {
+            Set<PodWorker> users = podsByClaim.get(claim);
+            if (users != null && users.remove(pod) && users.isEmpty()) {
+                podsByClaim.remove(claim);
+                waiters.values().stream().filter(waiter -> waiter.claim.equals(claim)).map(Waiter::retry).toList()
+                        .forEach(Runnable::run);
+            }
+        }
+    }
+
+    private static List<ObjectName> claims(PodWorker pod) {
+        List<Reference> references = pod.pod().spec().references();
+        return references.isEmpty()
+                ? List.of()
+                : references.stream().map(Reference::object).filter(object -> object.kind() == ObjectName.Kind.CLAIM)
+                        .toList();
+    }
+}
