@@ -1,5 +1,7 @@
 package io.myriad.hollow.program;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.concurrent.CancellationException;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the programs of simulated containers on platform threads of its own. Only a few of them compute at a time, each in a
  * {@link Slot}, and namespaces take turns. Cancelling a program's future ends it at its next checkpoint. Thread-safe.
  *
- * <p>A short program keeps its slot to its end, and has no thread while it is queued. A session gives up its slot after a
- * time slice and while it blocks, and keeps its thread; callers limit the number of sessions.
+ * <p>A program gives up its slot after a time slice and while it blocks, and keeps its thread. Callers limit the number of
+ * sessions. Short programs have no thread while they are queued, and none starts while another one is paused.
  */
 public final class ProgramExecutor implements AutoCloseable {
     private static final int SLOTS_MAX = 4;
@@ -33,6 +35,8 @@ public final class ProgramExecutor implements AutoCloseable {
             Thread.ofPlatform().daemon().name("container-program-", 0).stackSize(STACK_BYTES).factory());
     /** In the order in which they get a slot. */
     private final LinkedHashMap<Lane, LinkedHashSet<Task<?>>> lanes = new LinkedHashMap<>();
+    /** Short programs that have given up their slot. */
+    private final Deque<Task<?>> paused = new ArrayDeque<>();
     private int freeSlots;
     private volatile boolean closed;
 
@@ -76,9 +80,22 @@ public final class ProgramExecutor implements AutoCloseable {
         dispatch();
     }
 
+    /** Ends a time slice. */
+    private synchronized void pause(Task<?> task) {
+        if (!task.lane.sessions) {
+            paused.add(task);
+        }
+        lanes.computeIfAbsent(task.lane, lane -> new LinkedHashSet<>()).add(task);
+        release(task);
+    }
+
     private void dispatch() {
         while (freeSlots > 0 && !lanes.isEmpty()) {
             Task<?> next = lanes.firstEntry().getValue().getFirst();
+            if (!next.lane.sessions && !paused.isEmpty()) {
+                lanes.putLast(next.lane, lanes.firstEntry().getValue());
+                next = paused.removeFirst();
+            }
             dequeue(next);
             if (next.started) {
                 freeSlots--;
@@ -170,9 +187,9 @@ public final class ProgramExecutor implements AutoCloseable {
 
         @Override
         public void checkpoint() {
-            if (lane.sessions && System.nanoTime() - sliceStart > SLICE_NANOS) {
-                release(this);
-                resume();
+            if (System.nanoTime() - sliceStart > SLICE_NANOS) {
+                pause(this);
+                awaitSlot();
             }
             if (closed || result.isDone()) {
                 throw new CancellationException();
@@ -185,12 +202,12 @@ public final class ProgramExecutor implements AutoCloseable {
             try {
                 return wait.call();
             } finally {
-                resume();
+                enqueue(this);
+                awaitSlot();
             }
         }
 
-        private void resume() {
-            enqueue(this);
+        private void awaitSlot() {
             resumed.acquireUninterruptibly();
             sliceStart = System.nanoTime();
         }

@@ -72,6 +72,22 @@ class ProgramExecutorTest {
     }
 
     @Test
+    void aBusyShortProgramPausesForSessionsButNotForOtherShortOnes() {
+        CompletableFuture<Object> busy = programs.submit("busy", slot -> {
+            while (true) {
+                slot.checkpoint();
+            }
+        });
+        CompletableFuture<String> queued = programs.submit("other", slot -> "runs");
+        for (int i = 0; i < 3; i++) {
+            assertThat(programs.startSession("busy", slot -> "runs").join()).isEqualTo("runs");
+        }
+        assertThat(queued).isNotDone();
+        busy.cancel(false);
+        assertThat(queued.join()).isEqualTo("runs");
+    }
+
+    @Test
     void waitingSessionsHoldNoSlotAndAreInterruptedWhenCancelled() throws InterruptedException {
         CountDownLatch waiting = new CountDownLatch(100);
         CountDownLatch interrupted = new CountDownLatch(100);
