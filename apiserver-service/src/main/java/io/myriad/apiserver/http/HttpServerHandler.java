@@ -1,42 +1,30 @@
 package io.myriad.apiserver.http;
 
-import java.io.OutputStream;
-import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
-import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +32,10 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.Url;
 
 /**
- * Reads the requests of one channel and writes their responses: an HTTP/1.1 connection with successive requests, or
- * an HTTP/2 stream with a single one. Runs on the channel's event loop; the methods of {@link ResponseWriter} may be
- * called from any thread.
+ * Reads the requests of one channel: an HTTP/1.1 connection with successive requests, or an HTTP/2 stream with a single
+ * one. {@link ChannelResponses} writes their responses. Runs on the channel's event loop.
  */
-final class HttpServerHandler extends ChannelInboundHandlerAdapter implements ResponseWriter {
+final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     private static final String OVERLOADED = "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},"
             + "\"status\":\"Failure\",\"message\":\"Too many requests, please try again later.\","
             + "\"reason\":\"TooManyRequests\",\"details\":{\"retryAfterSeconds\":1},\"code\":429}\n";
@@ -79,16 +66,12 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     private State state = State.HEAD;
     private @Nullable HttpRequest head;
     private final RequestBodyBuffer body;
-    private boolean keepAlive = true;
     private boolean stillSends;
     private @Nullable Future<?> bodyDeadline;
-    private @Nullable Future<?> takeDeadline;
-    private @Nullable NettyStream stream;
     private @Nullable ClientInput upload;
     private boolean answeredEarly;
-    private @Nullable Runnable onAbandoned;
     private @Nullable ChannelHandlerContext context;
-    private volatile @Nullable SocketAddress remoteAddress;
+    private @Nullable ChannelResponses responses;
 
     HttpServerHandler(HttpListener listener, boolean http2) {
         this.listener = listener;
@@ -99,7 +82,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        remoteAddress = connection(ctx).remoteAddress();
+        responses = new ChannelResponses(ctx, listener, http2, () -> answered(ctx), this::dropPipelined);
         if (listener.draining()) {
             stopping();
         }
@@ -110,7 +93,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
      * connect elsewhere. On the event loop.
      */
     void stopping() {
-        ChannelHandlerContext ctx = context();
+        ChannelHandlerContext ctx = Objects.requireNonNull(context);
         Http1Timeouts timeouts = http2 ? null : ctx.pipeline().get(Http1Timeouts.class);
         if (timeouts != null && state != State.ANSWERING && state != State.UPLOADING
                 && state != State.DISCARDING) {
@@ -160,7 +143,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
 
     private void readHead(ChannelHandlerContext ctx, HttpRequest request) {
         head = request;
-        keepAlive = HttpUtil.isKeepAlive(request);
+        responses().begin(request);
         state = State.BODY;
         timeouts(ctx, true);
         if (request.decoderResult().isFailure()) {
@@ -303,7 +286,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         }
         return new HttpCall(request.method().name(), target, path,
                 question < 0 ? QueryParameters.NONE : QueryParameters.parse(target.substring(question + 1)),
-                request.headers(), content, peerCertificates(ctx), this);
+                request.headers(), content, peerCertificates(ctx), responses());
     }
 
     private void refuseTooLarge(ChannelHandlerContext ctx) {
@@ -350,7 +333,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
             response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
         ChannelFuture written = ctx.writeAndFlush(response);
-        expectTaken(ctx, written);
+        responses().expectTaken(written);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(listener.limits().bodyTimeoutMillis());
         written.addListener(done -> {
             if (http2) {
@@ -384,153 +367,17 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     }
 
     private static List<X509Certificate> peerCertificates(ChannelHandlerContext ctx) {
-        List<X509Certificate> certificates = connection(ctx).attr(HttpListener.PEER_CERTIFICATES).get();
+        List<X509Certificate> certificates = ChannelResponses.connection(ctx).attr(HttpListener.PEER_CERTIFICATES)
+                .get();
         return certificates == null ? List.of() : certificates;
     }
 
-    private static Channel connection(ChannelHandlerContext ctx) {
-        return ctx.channel() instanceof Http2StreamChannel child ? child.parent() : ctx.channel();
-    }
-
-    @Override
-    public SocketAddress remoteAddress() {
-        SocketAddress address = remoteAddress;
-        if (address == null) {
-            throw new IllegalStateException("not connected");
-        }
-        return address;
-    }
-
-    @Override
-    public void onAbandoned(Runnable action) {
-        ChannelHandlerContext ctx = context();
-        ctx.executor().execute(() -> {
-            if (ctx.channel().isActive()) {
-                onAbandoned = action;
-            } else {
-                action.run();
-            }
-        });
-    }
-
-    @Override
-    public void closeConnectionGracefully() {
-        ChannelHandlerContext ctx = context();
-        if (http2) {
-            listener.goAway(connection(ctx));
-        } else {
-            ctx.executor().execute(() -> keepAlive = false);
-        }
-    }
-
-    private ChannelHandlerContext context() {
-        ChannelHandlerContext ctx = context;
-        if (ctx == null) {
-            throw new IllegalStateException("not connected");
-        }
-        return ctx;
-    }
-
-    @Override
-    public void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody) {
-        ChannelHandlerContext ctx = context();
-        FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code),
-                withoutBody ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer), headers,
-                EmptyHttpHeaders.INSTANCE);
-        if (code != 304 && code != 204) {
-            headers.setInt(HttpHeaderNames.CONTENT_LENGTH, answer.length);
-        }
-        ctx.executor().execute(() -> {
-            prepare(response);
-            expectTaken(ctx, ctx.writeAndFlush(response));
-            answered(ctx);
-        });
-    }
-
-    @Override
-    public ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
-        ChannelHandlerContext ctx = context();
-        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code),
-                headers);
-        if (contentLength >= 0) {
-            headers.set(HttpHeaderNames.CONTENT_LENGTH, contentLength);
-        } else if (!http2) {
-            headers.set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
-        }
-        NettyStream opened = new NettyStream(ctx, connection(ctx), NettyStream.Form.BODY, () -> answered(ctx));
-        ctx.executor().execute(() -> {
-            prepare(response);
-            stream = opened;
-            ctx.write(response);
-            if (!ctx.channel().isActive()) {
-                opened.lost();
-            }
-        });
-        return opened;
-    }
-
-    @Override
-    public ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
-        return switchProtocols(headers, form, reader -> WebSocketReader.install(reader, false));
-    }
-
-    @Override
-    public ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
-        return switchProtocols(headers, NettyStream.Form.BINARY_MESSAGES, reader -> {
-            WebSocketReader.install(reader, true);
-            TunnelReader.install(reader, messages);
-        });
-    }
-
-    @Override
-    public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
-        return switchProtocols(headers, NettyStream.Form.TUNNEL, reader -> TunnelReader.install(reader, server));
-    }
-
-    /** @param install has the connection understand the client from now on */
-    private ResponseStream switchProtocols(HttpHeaders headers, NettyStream.Form form,
-            Consumer<ChannelHandlerContext> install) {
-        if (http2) {
-            throw new IllegalStateException("HTTP/2 connections cannot switch protocols");
-        }
-        ChannelHandlerContext ctx = context();
-        NettyStream opened = new NettyStream(ctx, connection(ctx), form,
-                form == NettyStream.Form.TUNNEL
-                        ? () -> TunnelReader.finish(ctx, listener.limits().takeTimeoutMillis())
-                        : () -> answered(ctx));
-        ctx.executor().execute(() -> {
-            keepAlive = false;
-            stream = opened;
-            dropPipelined();
-            ctx.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS,
-                    Unpooled.EMPTY_BUFFER, headers, EmptyHttpHeaders.INSTANCE));
-            if (ctx.channel().isActive()) {
-                install.accept(ctx);
-                // What it has read already goes to the handlers behind it.
-                ctx.pipeline().remove(HttpServerCodec.class);
-                ctx.channel().config().setAutoRead(true);
-            } else {
-                opened.lost();
-            }
-        });
-        return opened;
-    }
-
-    /** What every answer carries. On the event loop. */
-    private void prepare(HttpMessage response) {
-        response.headers().set(HttpHeaderNames.DATE, listener.date());
-        if (listener.draining()) {
-            keepAlive = false;
-        }
-        if (!http2 && !keepAlive) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        }
+    private ChannelResponses responses() {
+        return Objects.requireNonNull(responses);
     }
 
     /** The answer was written: on with the next request. On the event loop. */
     private void answered(ChannelHandlerContext ctx) {
-        stream = null;
-        onAbandoned = null;
         if (upload != null) {
             upload.discard();
         }
@@ -545,8 +392,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         if (http2) {
             return;
         }
-        if (!keepAlive) {
-            expectTaken(ctx, ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
+        if (!responses().keepsAlive()) {
+            responses().expectTaken(ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
             return;
         }
         state = State.HEAD;
@@ -572,31 +419,10 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
         }
     }
 
-    /** A client that does not take the end of its answer is not waited for. On the event loop. */
-    private void expectTaken(ChannelHandlerContext ctx, ChannelFuture written) {
-        if (written.isDone() || takeDeadline != null) {
-            return;
-        }
-        takeDeadline = ctx.executor().schedule(() -> {
-            listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
-            if (http2) {
-                // Netty leaves it out of a stream whose end was written, though that end still waits for room at the client.
-                ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
-            }
-            ctx.channel().unsafe().close(ctx.channel().voidPromise());
-        }, listener.limits().takeTimeoutMillis(), TimeUnit.MILLISECONDS);
-        written.addListener(done -> {
-            if (takeDeadline != null) {
-                takeDeadline.cancel(false);
-                takeDeadline = null;
-            }
-        });
-    }
-
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (stream != null && ctx.channel().isWritable()) {
-            stream.becameWritable();
+        if (ctx.channel().isWritable()) {
+            responses().becameWritable();
         }
         ctx.fireChannelWritabilityChanged();
     }
@@ -605,11 +431,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter implements Re
     public void channelInactive(ChannelHandlerContext ctx) {
         cancelBodyDeadline();
         body.drop();
-        if (stream != null) {
-            stream.lost();
-        } else if (onAbandoned != null) {
-            onAbandoned.run();
-        }
+        responses().lost();
         if (upload != null) {
             upload.discard();
         }
