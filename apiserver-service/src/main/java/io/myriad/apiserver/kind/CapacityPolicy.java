@@ -131,7 +131,8 @@ final class CapacityPolicy {
 
     private static void isStep(Check place, Quantity amount, Quantity min, Quantity step) {
         if (amount.minus(min).amount().remainder(step.amount()).signum() != 0) {
-            place.fresh().invalid("value is not a multiple of a given step (" + step + ") from (" + min + ")");
+            place.invalidKey(amount.toString(),
+                    "value is not a multiple of a given step (" + step + ") from (" + min + ")");
         }
     }
 }

@@ -331,9 +331,16 @@ final class Check {
         return new Check(errors, parent, step, bracketed, value);
     }
 
-    /** Reports a key or value of the map at this place, which upstream names by the map alone. */
+    /** Reports a key or value of the map at this place, which upstream names by the map alone, for each rule. */
     Check invalidKey(String shown, String detail) {
+        failed = false;
         return add(FieldError.invalid(path(), shown, detail));
+    }
+
+    /** Reports all problems of a text as one error. */
+    Check joined(Function<String, List<String>> rule, String separator) {
+        List<String> problems = empty() ? List.of() : rule.apply(text());
+        return problems.isEmpty() ? this : invalid(String.join(separator, problems));
     }
 
     Check invalid(String detail) {

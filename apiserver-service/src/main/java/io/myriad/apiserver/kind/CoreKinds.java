@@ -224,7 +224,7 @@ final class CoreKinds {
         Check taints = check.at("metadata").at("taints").on(check.at("spec").at("taints").value());
         taints.items(taint -> {
             taint.at("key").plain().matches(Names::qualifiedName);
-            taint.at("value").named(Names::labelValue);
+            taint.at("value").joined(Names::labelValue, ";");
             taint.at("effect").required().oneOf(TAINT_EFFECTS);
         });
         taints.unique("", taint -> taint.path("key").stringValue("") + ":" + taint.path("effect").stringValue(""));
@@ -296,6 +296,9 @@ final class CoreKinds {
             for (String list : new String[]{"addresses", "notReadyAddresses"}) {
                 subset.at(list).items(address -> {
                     Addresses.endpoint(address.at("ip"));
+                    if (Addresses.parse(address.at("ip").text()) == null) {
+                        address.at("ip").invalid("must be a valid IP address"); // upstream's second rule
+                    }
                     address.at("hostname").named(Names::dns1123Label);
                     address.at("nodeName").matches(Names::dns1123Subdomain);
                 });

@@ -117,7 +117,7 @@ final class DeploymentStrategy implements Strategy {
         spec.at("revisionHistoryLimit").min(0);
         Check deadline = spec.at("progressDeadlineSeconds").min(0);
         if (deadline.present() && deadline.number() <= spec.at("minReadySeconds").number()) {
-            deadline.invalid("must be greater than minReadySeconds");
+            deadline.fresh().invalid("must be greater than minReadySeconds");
         }
     }
 

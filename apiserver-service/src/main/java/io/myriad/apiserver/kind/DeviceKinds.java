@@ -2,6 +2,7 @@ package io.myriad.apiserver.kind;
 
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,11 +83,17 @@ final class DeviceKinds {
     static Strategy claimTemplate() {
         return DeclaredStrategy.plain().defaults(template -> claimDefaults(template.path("spec").path("spec")))
                 .drops(template -> dropClaimFeatures(template.path("spec").path("spec")))
-                .createRules(check -> {
-                    MetadataRules.claimTemplate(check.at("spec").at("metadata"));
-                    DeviceClaimValidation.validate(check.at("spec").at("spec"));
-                })
-                .updateRules((check, old) -> check.at("spec").unchanged(old.path("spec")));
+                .createRules(DeviceKinds::templateRules).updateRules((check, old) -> {
+                    // A stored spec stays valid, even if its selectors exceed limits that are newer.
+                    if (!check.at("spec").unchanged(old.path("spec")).passed()) {
+                        templateRules(check);
+                    }
+                });
+    }
+
+    private static void templateRules(Check template) {
+        MetadataRules.claimTemplate(template.at("spec").at("metadata"));
+        DeviceClaimValidation.validate(template.at("spec").at("spec"));
     }
 
     private static void claimDefaults(JsonNode spec) {
@@ -129,12 +136,19 @@ final class DeviceKinds {
             DeviceRules.selectors(spec.at("selectors"));
             spec.at("config").items(CONFIGURATIONS_LIMIT, DeviceRules::configuration);
             Check resource = spec.at("extendedResourceName");
-            boolean extended = ResourceValidation.isExtended(resource.text())
-                    && Names.qualifiedName("requests." + resource.text()).isEmpty();
-            if (resource.present() && !extended) {
-                resource.invalid("must be a valid extended resource name");
-            }
+            resource.matches(DeviceKinds::extendedResourceProblems);
         });
+    }
+
+    private static List<String> extendedResourceProblems(String name) {
+        List<String> problems = new ArrayList<>();
+        if (name.indexOf('/') < 0) {
+            problems.add("a name must be a domain-prefixed path, such as 'example.com/my-prop'");
+        } else if (!name.startsWith("/") && !ResourceValidation.isExtended(name)) {
+            problems.add("must be a valid extended resource name");
+        }
+        problems.addAll(Names.qualifiedName("requests." + name));
+        return problems;
     }
 
     static Strategy slice(InstantSource clock) {

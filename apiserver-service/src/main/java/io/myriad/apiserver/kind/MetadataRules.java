@@ -13,11 +13,8 @@ final class MetadataRules {
 
     static void labels(Check labels) {
         labels.entries((key, value) -> {
-            int before = labels.errorCount();
             Names.qualifiedName(key).forEach(message -> labels.fresh().invalidKey(key, message));
-            if (labels.errorCount() == before) {
-                Names.labelValue(value.text()).forEach(message -> labels.fresh().invalidKey(value.text(), message));
-            }
+            Names.labelValue(value.text()).forEach(message -> labels.fresh().invalidKey(value.text(), message));
         });
     }
 

@@ -15,8 +15,8 @@ final class MigrationKind {
     static Strategy strategy() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check resource = check.at("spec").at("resource");
-            resource.at("resource").required("resource is required to be set").named(Names::dns1035Label);
-            resource.at("group").named(Names::dns1123Subdomain);
+            resource.at("resource").required("resource is required to be set").joined(Names::dns1035Label, ",");
+            resource.at("group").joined(Names::dns1123Subdomain, ",");
         }).updateRules((check, old) -> check.at("spec").unchanged(old.path("spec"))).statusRules((check, old) -> {
             Check status = check.at("status");
             Check version = status.at("resourceVersion");

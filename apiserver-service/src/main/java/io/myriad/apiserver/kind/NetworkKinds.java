@@ -134,12 +134,12 @@ final class NetworkKinds {
     private static void domain(Check address) {
         String text = address.required().text();
         String name = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
-        address.named(whole -> Names.dns1123Subdomain(name));
+        address.joined(whole -> Names.dns1123Subdomain(name), ",");
         if (name.indexOf('.') < 0) {
             address.invalid("should be a domain with at least two segments separated by dots");
         }
         for (String label : name.split("\\.", -1)) {
-            address.named(whole -> Names.dns1123Label(label));
+            address.joined(whole -> Names.dns1123Label(label), ",");
         }
     }
 
@@ -181,9 +181,8 @@ final class NetworkKinds {
         if (!host.empty()) {
             if (Addresses.parse(host.text()) != null) {
                 host.invalid("must be a DNS name, not an IP address");
-            } else {
-                host(host);
             }
+            host(host);
         }
         if (!rule.at("http").present()) {
             return;
@@ -212,7 +211,7 @@ final class NetworkKinds {
     }
 
     private static void host(Check host) {
-        host.matches(host.text().contains("*") ? Names::wildcardDns1123Subdomain : Names::dns1123Subdomain);
+        host.fresh().matches(host.text().contains("*") ? Names::wildcardDns1123Subdomain : Names::dns1123Subdomain);
     }
 
     private static void backend(Check backend) {

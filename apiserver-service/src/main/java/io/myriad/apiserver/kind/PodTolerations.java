@@ -28,7 +28,7 @@ final class PodTolerations {
             switch (operator) {
                 // Upstream names the operator when the value is wrong.
                 case "", "Equal" ->
-                    toleration.at("operator").on(toleration.at("value").value()).named(Names::labelValue);
+                    toleration.at("operator").on(toleration.at("value").value()).joined(Names::labelValue, ";");
                 case "Exists" -> {
                     if (!toleration.at("value").empty()) {
                         toleration.at("operator").invalid("value must be empty when `operator` is 'Exists'");

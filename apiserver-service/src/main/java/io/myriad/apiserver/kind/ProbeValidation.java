@@ -49,10 +49,11 @@ final class ProbeValidation {
             probe.at("successThreshold").invalid("must be 1");
         }
         Check grace = probe.at("terminationGracePeriodSeconds");
-        if (grace.present() && kind.equals("readinessProbe")) {
-            grace.invalid("must not be set for readinessProbes");
-        } else if (grace.present() && grace.number() <= 0) {
+        if (grace.present() && grace.number() <= 0) {
             grace.invalid("must be greater than 0");
+        }
+        if (grace.present() && kind.equals("readinessProbe")) {
+            grace.fresh().invalid("must not be set for readinessProbes");
         }
     }
 

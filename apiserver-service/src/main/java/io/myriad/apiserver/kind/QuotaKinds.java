@@ -53,11 +53,10 @@ final class QuotaKinds {
                 }
                 quantity.invalidKey(name, "must be a standard resource for quota");
             }
-            quantity.quantity();
+            quantity.fresh().quantity();
             Quantity amount = quantity.parsed();
-            boolean counted = QuotaResources.isCount(name) || ResourceValidation.isExtended(name);
-            if (counted && amount != null
-                    && !ResourceValidation.isWhole(amount)) {
+            boolean counted = QuotaResources.isCount(name) || problems.isEmpty() && ResourceValidation.isExtended(name);
+            if (counted && amount != null && !ResourceValidation.isWhole(amount)) {
                 quantity.fresh().invalid("must be an integer");
             }
         });

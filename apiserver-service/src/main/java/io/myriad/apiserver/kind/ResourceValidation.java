@@ -83,15 +83,14 @@ final class ResourceValidation {
     /** The name of something that containers ask for. */
     static void name(Check quantity, String name) {
         List<String> problems = Names.qualifiedName(name);
-        if (!problems.isEmpty()) {
-            quantity.invalidKey(name, problems.getFirst());
-        } else if (name.indexOf('/') < 0 && !OF_CONTAINERS.contains(name) && !name.startsWith(HUGE_PAGES)) {
-            if (isStandard(name)) {
-                quantity.invalidKey(name, "must be a standard resource for containers");
-            } else {
-                quantity.fresh().invalidKey(name, "must be a standard resource type or fully qualified");
-                quantity.invalidKey(name, "must be a standard resource for containers");
+        problems.forEach(message -> quantity.invalidKey(name, message));
+        if (name.indexOf('/') < 0 && !OF_CONTAINERS.contains(name) && !name.startsWith(HUGE_PAGES)) {
+            if (problems.isEmpty() && !isStandard(name)) {
+                quantity.invalidKey(name, "must be a standard resource type or fully qualified");
             }
+            quantity.invalidKey(name, "must be a standard resource for containers");
+        } else if (!problems.isEmpty() && isExtended(name)) {
+            quantity.invalidKey(name, "doesn't follow extended resource name standard");
         }
     }
 
@@ -112,12 +111,12 @@ final class ResourceValidation {
     }
 
     /** An amount fits its resource: extended ones are whole. */
-    static void amount(Check check, String name) {
-        check.quantity();
+    static void amount(Check place, String name) {
+        Check check = place.fresh().quantity();
         Quantity quantity = check.parsed();
         boolean whole = isExtended(name) || isStandard(name) && !name.equals("storage");
-        if (whole && quantity != null && quantity.milliValue() % 1000 != 0) {
-            check.invalid("must be an integer");
+        if (whole && quantity != null && quantity.milliValue() % 1000 != 0 && Names.qualifiedName(name).isEmpty()) {
+            check.fresh().invalid("must be an integer");
         }
     }
 

@@ -125,8 +125,9 @@ final class SchedulingValidation {
             Check domains = constraint.at("minDomains");
             if (domains.present() && domains.number() <= 0) {
                 domains.invalid("must be greater than zero");
-            } else if (domains.present() && !action.is("DoNotSchedule")) {
-                domains.invalid("can only use minDomains if whenUnsatisfiable=DoNotSchedule");
+            }
+            if (domains.present() && !action.is("DoNotSchedule")) {
+                domains.fresh().invalid("can only use minDomains if whenUnsatisfiable=DoNotSchedule");
             }
             constraint.at("nodeAffinityPolicy").oneOfWhenPresent("Ignore", "Honor");
             constraint.at("nodeTaintsPolicy").oneOfWhenPresent("Ignore", "Honor");

@@ -121,11 +121,8 @@ final class ServiceValidation {
         JsonNode before = old.path(list);
         for (int i = 0; i < Math.min(before.size(), Math.max(1, values.size())); i++) {
             if (!values.item(i).value().equals(before.path(i))) {
-                // Upstream reports changed families once, at the first index.
+                // Upstream reports every changed family at the first index.
                 values.item(list.equals("ipFamilies") ? 0 : i).fresh().invalid(ONCE);
-                if (list.equals("ipFamilies")) {
-                    break;
-                }
             }
         }
         if (values.size() == 1 && before.size() > 1 && !spec.at("ipFamilyPolicy").is(ServiceFamilies.SINGLE_STACK)) {
@@ -135,7 +132,7 @@ final class ServiceValidation {
 
     private static void type(Check spec) {
         Check type = spec.at("type").required().oneOf("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
-        if (spec.at("ports").empty() && !ServiceFields.isHeadless(spec.value()) && !type.is("ExternalName")) {
+        if (spec.at("ports").empty() && !spec.at("clusterIP").is(ServiceFields.HEADLESS) && !type.is("ExternalName")) {
             spec.at("ports").required();
         }
         if (ServiceFields.hasNodePorts(spec.value()) && spec.at("clusterIP").is(ServiceFields.HEADLESS)) {

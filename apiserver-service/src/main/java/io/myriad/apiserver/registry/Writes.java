@@ -136,7 +136,9 @@ final class Writes {
                     "the object with its managed fields exceeds the max depth of " + MAX_DEPTH));
         }
         if (!errors.isEmpty()) {
-            throw new StatusException(Status.invalid(resource.form().storedKind(), Metadata.of(object).name(), errors));
+            // Upstream reports identical errors of a built-in kind once.
+            throw new StatusException(Status.invalid(resource.form().storedKind(), Metadata.of(object).name(),
+                    resource.custom() ? errors : errors.stream().distinct().toList()));
         }
     }
 
