@@ -1,6 +1,6 @@
 package io.myriad.apiserver.http;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -67,7 +67,7 @@ final class NettyStream implements ResponseStream {
     private final Channel connection;
     private final Form form;
     private final Runnable ended;
-    private final AtomicBoolean flushing = new AtomicBoolean();
+    private final AtomicInteger flushes = new AtomicInteger();
     private volatile boolean closed;
     private boolean over;
     private @Nullable Runnable onWritable;
@@ -119,13 +119,16 @@ final class NettyStream implements ResponseStream {
 
     @Override
     public void flush() {
-        // A flush from outside is a task of its own: many in a row become one.
+        // A flush from outside is a task of its own: many in a row become two.
         if (connection.eventLoop().inEventLoop()) {
             connection.flush();
-        } else if (flushing.compareAndSet(false, true)) {
+        } else if (flushes.getAndIncrement() == 0) {
             connection.eventLoop().execute(() -> {
-                flushing.set(false);
                 connection.flush();
+                if (flushes.getAndSet(0) > 1) {
+                    // The writes of the later flushes are queued behind this task.
+                    connection.eventLoop().execute(connection::flush);
+                }
             });
         }
     }

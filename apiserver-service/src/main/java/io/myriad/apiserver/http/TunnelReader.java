@@ -2,6 +2,7 @@ package io.myriad.apiserver.http;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.ByteBuf;
@@ -14,6 +15,9 @@ import io.netty.util.concurrent.Future;
 
 /** Forwards what a client sends over an upgraded connection, on a thread of its own. */
 final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
+    /** How long a client may take to close a tunnel after its last output has been sent. */
+    private static final Duration LINGER = Duration.ofSeconds(5);
+
     private final ClientInput input;
 
     private TunnelReader(ClientInput input) {
@@ -54,9 +58,14 @@ final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
                 ctx.close();
             } else {
                 tls.closeOutbound();
+                closeAfter(ctx, LINGER.toMillis());
             }
         });
-        Future<?> deadline = ctx.executor().schedule(() -> ctx.pipeline().firstContext().close(), timeoutMillis,
+        closeAfter(ctx, timeoutMillis);
+    }
+
+    private static void closeAfter(ChannelHandlerContext ctx, long millis) {
+        Future<?> deadline = ctx.executor().schedule(() -> ctx.pipeline().firstContext().close(), millis,
                 TimeUnit.MILLISECONDS);
         ctx.channel().closeFuture().addListener(closed -> deadline.cancel(false));
     }
