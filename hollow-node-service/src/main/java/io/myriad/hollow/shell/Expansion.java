@@ -57,7 +57,7 @@ final class Expansion {
     /** @param splitsText whether also what stands in the script is split, as an argument in braces is */
     private void expand(Word word, boolean splits, boolean splitsText) throws IOException, InterruptedException {
         shell.budget.spend(1L + word.parts().size());
-        shell.sandbox.enter();
+        shell.sandbox.enter(1);
         try {
             for (Part part : word.parts()) {
                 switch (part) {
@@ -68,7 +68,7 @@ final class Expansion {
                 }
             }
         } finally {
-            shell.sandbox.leave();
+            shell.sandbox.leave(1);
         }
     }
 

@@ -22,6 +22,8 @@ final class Interpreter {
 
     /** What a command costs beside the characters that it produces. */
     private static final int COMMAND_WORK = 10;
+    /** Calling a function, {@code eval} or another shell takes more stack than other nesting. */
+    private static final int CALL_LEVELS = 3;
     private static final int NOT_FOUND = 127;
 
     /** As {@code set} switches them. */
@@ -237,12 +239,13 @@ final class Interpreter {
 
     private int run(Command command) throws IOException, InterruptedException {
         long mark = budget.mark();
-        sandbox.enter();
+        int levels = command instanceof Command.Simple ? CALL_LEVELS : 1;
+        sandbox.enter(levels);
         try {
             budget.spend(COMMAND_WORK);
             status = start(command);
         } finally {
-            sandbox.leave();
+            sandbox.leave(levels);
             budget.release(mark);
         }
         boolean fails = status != 0 && !tested && options.contains(Option.ERREXIT);

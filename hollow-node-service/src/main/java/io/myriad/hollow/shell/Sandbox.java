@@ -45,15 +45,15 @@ final class Sandbox {
     }
 
     /** Begins something nested, which {@link #leave} ends. */
-    void enter() throws ShellException {
-        if (depth == DEPTH_MAX) {
+    void enter(int levels) throws ShellException {
+        if (depth + levels > DEPTH_MAX) {
             throw new ShellException("commands are nested too deeply");
         }
-        depth++;
+        depth += levels;
     }
 
-    void leave() {
-        depth--;
+    void leave(int levels) {
+        depth -= levels;
     }
 
     /** Something is asked for that simulated containers do not have. */
