@@ -70,7 +70,8 @@ public final class FuzzBudget {
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
-                throw new AssertionError("an input of " + input.length + " bytes exceeds the budget: " + output.strip());
+                throw new AssertionError(
+                        "an input of " + input.length + " bytes exceeds the budget: " + output.strip());
             }
         } finally {
             process.destroyForcibly();
