@@ -2,6 +2,7 @@ package io.myriad.api.value;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -202,17 +203,24 @@ public final class CronSchedule {
         int lastYear = time.getYear() + YEARS_MAX;
         while (time.getYear() <= lastYear) {
             if (!fields.months.has(time.getMonthValue())) {
-                time = time.toLocalDate().withDayOfMonth(1).plusMonths(1).atStartOfDay(zone);
+                time = advanceTo(time, time.toLocalDate().withDayOfMonth(1).plusMonths(1));
             } else if (!fields.hasDay(time)) {
-                time = time.toLocalDate().plusDays(1).atStartOfDay(zone);
+                time = advanceTo(time, time.toLocalDate().plusDays(1));
             } else if (!fields.hours.has(time.getHour())) {
-                time = time.truncatedTo(ChronoUnit.HOURS).plusHours(1);
+                // Truncating the local time instead can cross a change of offset backwards, and never terminate.
+                time = time.plusSeconds(3600 - time.getMinute() * 60L - time.getSecond());
             } else if (!fields.minutes.has(time.getMinute()) || time.getSecond() != 0) {
-                time = time.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+                time = time.plusSeconds(60L - time.getSecond());
             } else {
                 return time.toInstant();
             }
         }
         return null;
+    }
+
+    /** The start of a later day. Where clocks are set back across midnight it occurs twice, and the first may be past. */
+    private ZonedDateTime advanceTo(ZonedDateTime time, LocalDate day) {
+        ZonedDateTime start = day.atStartOfDay(zone);
+        return start.isAfter(time) ? start : time.plusSeconds(60L - time.getSecond());
     }
 }

@@ -28,6 +28,7 @@ class CronScheduleFuzzTest extends FuzzTarget {
     @Override
     protected List<String> examples() {
         return List.of("*/5 1-3,22 ? jan-mar mon", "@daily", "@every 1h30m", "CRON_TZ=Australia/Lord_Howe 30 2 * * *",
-                "0 0 31 2 *", ", * * * *", "TZ=UTC ".repeat(9_000) + "* * * * *");
+                "0 0 31 2 *", ", * * * *", "TZ=UTC ".repeat(9_000) + "* * * * *",
+                "TZ=Australia/Lord_Howe 15 2 5 * *");
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,16 @@ class CronScheduleTest {
             "59 23 31 2 *          | 2026-07-09T14:00:00Z    |",
     })
     void findsTheNextTime(String schedule, Instant after, Instant next) {
+        assertThat(CronSchedule.parse(schedule, ZoneOffset.UTC).next(after)).isEqualTo(next);
+    }
+
+    @ParameterizedTest(name = "{0} after {1}")
+    @CsvSource(delimiter = '|', value = {
+            "TZ=Australia/Lord_Howe 15 2 5 * * | 2026-03-28T12:00:00Z | 2026-04-04T15:45:00Z",
+            "TZ=America/St_Johns 30 0 7 11 *   | 2010-11-06T12:00:00Z | 2010-11-07T04:00:00Z",
+    })
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void advancesWhenClocksAreSetBackByHalfAnHourOrAcrossMidnight(String schedule, Instant after, Instant next) {
         assertThat(CronSchedule.parse(schedule, ZoneOffset.UTC).next(after)).isEqualTo(next);
     }
 
