@@ -39,7 +39,8 @@ final class ClientInput {
         if (account(piece.length + PIECE_OVERHEAD_BYTES)) {
             pieces.add(piece);
         } else {
-            client.close();
+            // EmbeddedChannel.close() would release the buffer of the decoder that is calling this method.
+            client.pipeline().close();
         }
     }
 

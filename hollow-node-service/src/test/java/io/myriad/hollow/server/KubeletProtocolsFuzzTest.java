@@ -3,6 +3,7 @@ package io.myriad.hollow.server;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +16,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class KubeletProtocolsFuzzTest extends FuzzTarget {
     /** Inputs arrive in pieces, as from a network. */
     private static final int PIECE_BYTES = 97;
+    /** SPDY frames that end the session while the decoder still has bytes of the same read. */
+    private static final String CLOSED_WHILE_DECODING = """
+            AYADAAEAAAA8AAAAAQAAAAAAAHi748anwgIlOnA6KylKTcyFFiWsqaCAhhTLRaAkzGRhACQ5iyCRmAlK3IwG
+            AAAAAP//gAMAAQAAABkAAAADAAAAAAAAwq61uASYnQhpBQAAVP//AAAAAwAAACtHRVQgLyBIVFRQLzEuMQ0K
+            QXV0aG9yaXphdGlvbjogQmVhcmVyIGENCg0KgAMABgAAAAQAAAABgC0AAwAAAAgAAAABAAAABQ==""";
 
     @Override
     protected void accept(byte[] input) {
@@ -39,7 +45,8 @@ class KubeletProtocolsFuzzTest extends FuzzTarget {
                 input(Protocol.SPDY_PORTS, EmbeddedKubelet.spdy("error", "data")),
                 input(Protocol.WEB_SOCKET_COMMAND, EmbeddedKubelet.webSocket(request)),
                 input(Protocol.WEB_SOCKET_PORTS, EmbeddedKubelet.webSocket(request)),
-                input(Protocol.WEB_SOCKET_TUNNEL, EmbeddedKubelet.webSocket(EmbeddedKubelet.spdy("error", "data"))));
+                input(Protocol.WEB_SOCKET_TUNNEL, EmbeddedKubelet.webSocket(EmbeddedKubelet.spdy("error", "data"))),
+                Base64.getMimeDecoder().decode(CLOSED_WHILE_DECODING));
         Stream<byte[]> requests = Stream
                 .of("/containerLogs/default/web/c?sinceSeconds=9223372036854775807&tailLines=1&timestamps=true",
                         "/containerLogs/default/web/c?follow=true&limitBytes=9&sinceTime=1970-01-01T00:00:07Z", "/%zz",
