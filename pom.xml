@@ -17,30 +17,30 @@
   <description>A Kubernetes control plane for ten thousand nodes</description>
 
   <modules>
-    <module>testing</module>
-    <module>api-machinery</module>
-    <module>cel</module>
-    <module>flags</module>
-    <module>certificates</module>
-    <module>metrics</module>
-    <module>management</module>
-    <module>store-api</module>
+    <module>tests/fixtures</module>
+    <module>libs/api-machinery</module>
+    <module>libs/cel</module>
+    <module>libs/flags</module>
+    <module>libs/certificates</module>
+    <module>libs/metrics</module>
+    <module>libs/service-starter</module>
+    <module>libs/store-api</module>
     <module>store-service</module>
     <module>apiserver-service</module>
-    <module>control-runtime</module>
+    <module>libs/control-runtime</module>
     <module>controller-service</module>
     <module>scheduler-service</module>
     <module>hollow-node-service</module>
-    <module>leader-publisher</module>
+    <module>libs/leader-starter</module>
     <module>all-in-one</module>
     <module>cli</module>
-    <module>system-tests</module>
-    <module>benchmarks</module>
+    <module>tests/system-tests</module>
+    <module>tests/benchmarks</module>
   </modules>
 
   <properties>
     <java.version>25</java.version>
-    <!-- JUnit tags that are left out: what needs the real programs that system-tests/peers/build.sh builds, and what takes long. -->
+    <!-- JUnit tags that are left out: what needs the real programs that tests/upstream/build.sh builds, and what takes long. -->
     <excludedGroups>peers | long</excludedGroups>
     <!-- Mends wrong formatting; -Dformatting=check fails the build instead. -->
     <formatting>apply</formatting>
@@ -66,7 +66,7 @@
     <archunit.version>1.5.0</archunit.version>
     <jetcd.version>0.8.6</jetcd.version>
     <jmh.version>1.37</jmh.version>
-    <!-- Read by system-tests/fuzz. -->
+    <!-- Read by tests/fuzz. -->
     <jazzer.version>0.30.0</jazzer.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -86,7 +86,7 @@
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>
-        <artifactId>testing</artifactId>
+        <artifactId>fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -116,7 +116,7 @@
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>
-        <artifactId>management</artifactId>
+        <artifactId>service-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -360,6 +360,8 @@
             <includes>
               <include>*/src/main/java/**/*.java</include>
               <include>*/src/test/java/**/*.java</include>
+              <include>libs/*/src/*/java/**/*.java</include>
+              <include>tests/*/src/*/java/**/*.java</include>
             </includes>
             <eclipse>
               <file>${maven.multiModuleProjectDirectory}/.mvn/eclipse-formatter.xml</file>

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>management</artifactId>
+      <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
@@ -102,7 +102,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>testing</artifactId>
+      <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -60,7 +60,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>testing</artifactId>
+      <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

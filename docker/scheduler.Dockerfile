@@ -12,7 +12,7 @@ FROM ${BASE_IMAGE}
 COPY all-in-one/target/lib/ all-in-one/target/all-in-one-*.jar /opt/myriad/lib/
 COPY docker/bin/ /usr/local/bin/
 # Used in a pod only: publishes the leader to the cluster that runs the pod.
-COPY leader-publisher/target/lib/ leader-publisher/target/leader-publisher-*.jar /opt/myriad/leader-publisher/
+COPY libs/leader-starter/target/lib/ libs/leader-starter/target/leader-starter-*.jar /opt/myriad/leader-publisher/
 
 USER 10001:10001
 EXPOSE 10259

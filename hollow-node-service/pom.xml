@@ -16,7 +16,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>management</artifactId>
+      <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>testing</artifactId>
+      <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>management</artifactId>
+      <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>testing</artifactId>
+      <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

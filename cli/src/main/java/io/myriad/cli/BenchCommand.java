@@ -66,7 +66,7 @@ final class BenchCommand implements Action {
                 System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
         return Commands.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
                 .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
-                        + " was found. Name it with " + flag + " FILE, or build it: system-tests/peers/build.sh"));
+                        + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
     }
 
     /** Runs the load to its end. */

@@ -279,7 +279,7 @@ final class Commands {
 
     private static OptionSpec program(String flag) {
         return OptionSpec.builder(flag).type(Path.class).paramLabel("FILE")
-                .description("the program (from the PATH, or built by system-tests/peers/build.sh)").build();
+                .description("the program (from the PATH, or built by tests/upstream/build.sh)").build();
     }
 
     private static CommandSpec certificates() {

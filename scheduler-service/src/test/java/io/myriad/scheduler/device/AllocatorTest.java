@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares with what upstream's allocator answers to the same claims, slices and classes. {@code
- * system-tests/peers/allocations} records them.
+ * tests/upstream/allocations} records them.
  */
 class AllocatorTest {
     private static final long MINUTE_NANOS = 60_000_000_000L;

@@ -1,0 +1,142 @@
+package io.myriad.benchmarks.sizes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+import io.myriad.benchmarks.processes.Processes;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.KubeConfig;
+import io.myriad.testing.Directories;
+
+/** The command {@code tests/benchmarks/first-sizes}; the script says what it does. */
+final class FirstSizes {
+    /** After so long the memory of a peak has to be given back. */
+    private static final Duration SETTLING = Duration.ofMinutes(1);
+    /** Events are written for a while after the last pod runs. The peak is over when less than a core is used for so long. */
+    private static final Duration CALM = Duration.ofSeconds(5);
+    private static final Duration PEAK_LIMIT = Duration.ofMinutes(5);
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+
+    private final Settings settings;
+    private final Path work;
+    private final Report report = new Report();
+    private final MyriadCluster cluster;
+
+    private FirstSizes(Settings settings, Path checkout, Path work) {
+        this.settings = settings;
+        this.work = work;
+        this.cluster = new MyriadCluster(checkout.resolve("myriad"), work.resolve("home"));
+    }
+
+    /** Arguments: the checkout, then the command's. */
+    public static void main(String... arguments) throws IOException {
+        Settings settings;
+        try {
+            settings = Settings.parse(List.of(arguments).subList(1, arguments.length).toArray(String[]::new));
+        } catch (IllegalArgumentException e) {
+            System.err.println("first-sizes: " + e.getMessage() + " (see 'tests/benchmarks/first-sizes --help')");
+            System.exit(2);
+            return;
+        }
+        FirstSizes run = new FirstSizes(settings, Path.of(arguments[0]), Files.createTempDirectory("first-sizes"));
+        // However it ends: nothing is left behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(run::end, "end"));
+        try {
+            run.run();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            System.err.println("first-sizes: " + e.getMessage());
+            System.exit(1);
+        }
+        System.out.print(settings.json() ? run.report.json() : run.report.table());
+    }
+
+    private void run() throws IOException, InterruptedException {
+        progress("creating a cluster with " + settings.nodes() + " nodes");
+        List<String> flags = new ArrayList<>(List.of("--nodes", Integer.toString(settings.nodes())));
+        flags.addAll(settings.createFlags());
+        MemoryWatch memory = MemoryWatch.start(cluster);
+        double seconds = cluster.create(flags.toArray(String[]::new));
+        report.created(settings.nodes(), seconds, cluster.processes().memory());
+        Jvms jvms = new Jvms(cluster.processes(), work);
+        if (settings.pods() > 0) {
+            jvms.recordPauses();
+            load();
+            report.paused(jvms.pauses());
+        }
+        report.memory(cluster.processes().memory(), memory.peak());
+        if (settings.rest()) {
+            rest(jvms);
+        }
+        if (settings.restart()) {
+            progress("stopping and starting the cluster");
+            report.restarted(cluster.restart(), cluster.processes().cpuSecondsInAll());
+        }
+        if (settings.keep()) {
+            progress("left running: KUBECONFIG=" + cluster.kubeconfig() + " MYRIAD_HOME=" + work.resolve("home"));
+        }
+    }
+
+    private void load() throws IOException, InterruptedException {
+        progress("bringing " + settings.pods() + " pods of " + settings.objects() + " " + settings.workload()
+                + " to Running");
+        KubeConfig config = KubeConfig.read(cluster.kubeconfig());
+        try (ApiClient client = ApiClient.create(ClientOptions.of(config, List.of(), "myriad-benchmarks"),
+                new CompositeMeterRegistry())) {
+            PodLoad.Outcome outcome = new PodLoad(client, settings.pods(), settings.workload(),
+                    settings.objects()).run(cluster.processes());
+            report.loaded(settings.pods(), outcome);
+            if (outcome.running() == 0) {
+                throw new IOException("no pod runs");
+            }
+        }
+    }
+
+    private void rest(Jvms jvms) throws IOException, InterruptedException {
+        progress("leaving the cluster alone");
+        Processes processes = cluster.processes();
+        long deadline = System.nanoTime() + PEAK_LIMIT.toNanos();
+        while (cores(processes, CALM).values().stream().mapToDouble(Double::doubleValue).sum() >= 1) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException("cannot measure the cluster at rest: it still uses a core or more "
+                        + PEAK_LIMIT.toMinutes() + " minutes after the load; use fewer --nodes, or omit --rest");
+            }
+        }
+        Thread.sleep(SETTLING.minus(CALM));
+        long resident = processes.memoryInAll().now();
+        long live = jvms.liveMebibytes();
+        report.rested(resident, live, cores(processes, AT_REST));
+    }
+
+    /** The cores that each process uses. */
+    private static Map<String, Double> cores(Processes processes, Duration during)
+            throws IOException, InterruptedException {
+        Map<String, Double> before = processes.cpuSeconds();
+        Thread.sleep(during);
+        Map<String, Double> cores = processes.cpuSeconds();
+        cores.replaceAll((name, seconds) -> (seconds - before.getOrDefault(name, 0.0)) / during.toSeconds());
+        return cores;
+    }
+
+    private void end() {
+        try {
+            if (!settings.keep()) {
+                cluster.close();
+                Directories.delete(work);
+            }
+        } catch (IOException | InterruptedException e) {
+            System.err.println("first-sizes: " + e.getMessage());
+        }
+    }
+
+    private static void progress(String what) {
+        System.err.println(" • " + what);
+    }
+}
