@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import io.myriad.control.component.ReplicatedComponent;
+import io.myriad.control.election.Leadership;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.ClusterInformers;
@@ -90,6 +91,11 @@ final class ControllerService implements Service, ReplicatedComponent.Workers {
     /** The identity of the leader, or empty if unknown. */
     String leader() {
         return component.leader();
+    }
+
+    /** Whether this replica holds the Lease; available before {@link #start}. */
+    Leadership leadership() {
+        return component.leadership();
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.election.Leadership;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.management.Service;
 import io.myriad.scheduler.config.ExtenderSettings;
@@ -127,6 +128,11 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
     /** Whether this replica is the leader. */
     public boolean leads() {
         return component.isLeading();
+    }
+
+    /** Whether this replica holds the Lease; available before {@link #start}. */
+    public Leadership leadership() {
+        return component.leadership();
     }
 
     @Override

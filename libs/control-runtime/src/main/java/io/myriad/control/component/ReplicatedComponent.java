@@ -29,6 +29,8 @@ import io.myriad.control.election.ElectionLoop;
 import io.myriad.control.election.LeaderCallbacks;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.control.election.LeaderElector;
+import io.myriad.control.election.Leadership;
+import io.myriad.control.election.LeadershipTracker;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.serving.ClientAuthorizer;
@@ -98,6 +100,7 @@ public final class ReplicatedComponent implements AutoCloseable {
     /** Replicas may share a host. */
     private final String identity = hostName() + "_" + UUID.randomUUID();
     private final @Nullable LeaderElector elector;
+    private final LeadershipTracker leadership;
     private final WriteFence fence;
     private final EventRecorder events;
     private @Nullable Workers workers;
@@ -130,6 +133,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.informers = new InformerFactory(client, registry);
         this.electionInformers = new InformerFactory(electionClient, registry);
         this.elector = settings.election().enabled() ? elector(settings.election()) : null;
+        this.leadership = new LeadershipTracker(identity, settings.election().name(), elector);
         this.fence = new WriteFence(this::mayWrite);
         this.events = new EventRecorder(client(), EventRecorder.Api.CORE, settings.component(), "",
                 InstantSource.system(), registry);
@@ -170,6 +174,11 @@ public final class ReplicatedComponent implements AutoCloseable {
     /** The name of this replica in the Lease and in events; unique to this start of the process. */
     public String identity() {
         return identity;
+    }
+
+    /** Whether this replica holds the Lease; available before {@link #start}. */
+    public Leadership leadership() {
+        return leadership;
     }
 
     /**
@@ -219,6 +228,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         LeaderElector candidate = elector;
         if (candidate == null) {
             lead(ready);
+            leadership.setLeader(true);
         } else {
             LeaderElection election = settings.election();
             loop = ElectionLoop.start(election.name(), candidate, System::nanoTime).watch(electionInformers,
@@ -285,6 +295,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         if (running != null) {
             stopped = running.resign();
         } else if (leading && workers != null) {
+            leadership.setLeader(false);
             stopped = stopLeading(workers);
         }
         try {
@@ -314,6 +325,7 @@ public final class ReplicatedComponent implements AutoCloseable {
 
         @Override
         public void startLeading(int term, Map<String, Long> written) {
+            leadership.setLeader(true);
             started = CompletableFuture.runAsync(() -> start(written),
                     task -> Thread.ofPlatform().daemon().name("start-leading").start(task));
         }
@@ -331,6 +343,7 @@ public final class ReplicatedComponent implements AutoCloseable {
 
         @Override
         public CompletableFuture<Void> stopLeading() {
+            leadership.setLeader(false);
             return started.thenCompose(done -> workers == null
                     ? CompletableFuture.completedFuture(null)
                     : ReplicatedComponent.this.stopLeading(workers));

@@ -84,7 +84,7 @@ public final class LeaderElector {
     private volatile boolean started;
     private volatile String lastFailure = "no answer from the API server";
 
-    private @Nullable LeaseRecord observed;
+    private volatile @Nullable LeaseRecord observed;
     private long observedNanos;
     /** The lease is not free before this: the store was restored while another replica may have been leading. */
     private long blockedUntilNanos;

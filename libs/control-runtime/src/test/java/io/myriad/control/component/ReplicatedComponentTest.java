@@ -26,6 +26,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.ScriptedServer;
 import io.myriad.control.client.ScriptedServer.Call;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.election.Leadership;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.control.serving.Serving;
@@ -144,6 +145,31 @@ class ReplicatedComponentTest {
             Await.until("it is not live", () -> !component.isLive());
             assertThat(component.problem().orElseThrow()).startsWith("cannot start");
             component.close();
+            answers.interrupt();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void notifiesLeadershipListenersOncePerChange(boolean elected) throws Exception {
+        try (ScriptedServer server = new ScriptedServer(); ReplicatedComponent component = component(server, elected)) {
+            Thread answers = Thread.startVirtualThread(() -> serve(server));
+            Leadership leadership = component.leadership();
+            BlockingQueue<Boolean> early = new LinkedBlockingQueue<>();
+            BlockingQueue<Boolean> late = new LinkedBlockingQueue<>();
+            leadership.addListener(early::add);
+            assertThat(leadership.isLeader()).isFalse();
+
+            component.start(new SlowWorkers(new CountDownLatch(0)));
+            assertThat(early.take()).isTrue();
+            assertThat(leadership.isLeader()).isTrue();
+            assertThat(leadership.holder()).isEqualTo(leadership.identity());
+            leadership.addListener(late::add);
+
+            component.close();
+            assertThat(leadership.isLeader()).isFalse();
+            assertThat(early).containsExactly(false);
+            assertThat(late).containsExactly(true, false);
             answers.interrupt();
         }
     }
