@@ -19,8 +19,10 @@
   <modules>
     <module>tests/fixtures</module>
     <module>libs/api-machinery</module>
+    <module>libs/api-model</module>
     <module>libs/cel</module>
     <module>libs/flags</module>
+    <module>libs/files</module>
     <module>libs/certificates</module>
     <module>libs/metrics</module>
     <module>libs/service-starter</module>
@@ -92,6 +94,22 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>api-machinery</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>api-machinery</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>api-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -12,6 +12,10 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>api-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>control-runtime</artifactId>
     </dependency>
     <dependency>
@@ -48,6 +52,12 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>api-machinery</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -16,6 +16,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>api-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>control-runtime</artifactId>
     </dependency>
     <dependency>
@@ -30,6 +34,12 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>api-machinery</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

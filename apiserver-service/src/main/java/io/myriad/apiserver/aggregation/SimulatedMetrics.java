@@ -13,12 +13,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.quota.SimulatedUsage;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.client.Endpoint;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.simulation.SimulatedUsage;
 
 /**
  * The resource metrics API for simulated pods, which have no containers that a metrics server could measure. A pod uses

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-import io.myriad.api.value.QuantityWave;
+import io.myriad.model.simulation.QuantityWave;
 
 /** Reads a {@link Behavior} from a pod's annotations. What is wrong with them is left out and told. */
 final class BehaviorReader {

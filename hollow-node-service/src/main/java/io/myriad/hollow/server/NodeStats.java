@@ -10,9 +10,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.quota.SimulatedUsage;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
+import io.myriad.model.simulation.SimulatedUsage;
 
 /**
  * What a node and its pods use, as {@code /stats/summary} and {@code /metrics/resource} tell it. What a container has used

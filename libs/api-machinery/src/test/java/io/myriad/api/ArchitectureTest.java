@@ -50,9 +50,5 @@ class ArchitectureTest {
             .orShould().callMethod(Instant.class, "now");
 
     @ArchTest
-    static final ArchRule TESTING_IS_FOR_TESTS = noClasses().that().resideOutsideOfPackage("io.myriad.api.testing..")
-            .should().dependOnClassesThat().resideInAPackage("io.myriad.api.testing..");
-
-    @ArchTest
     static final ArchRule PACKAGES_ARE_LAYERED = slices().matching("io.myriad.api.(*)..").should().beFreeOfCycles();
 }

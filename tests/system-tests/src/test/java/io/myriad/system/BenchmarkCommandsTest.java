@@ -18,7 +18,8 @@ class BenchmarkCommandsTest {
     void rejectAValueThatIsNoNumber(String command, String option) throws Exception {
         new MyriadCommand(directory).run("build");
 
-        Program.Output output = new Program(MyriadCommand.checkout().resolve("tests/benchmarks").resolve(command), directory,
+        Program.Output output = new Program(MyriadCommand.checkout().resolve("tests/benchmarks").resolve(command),
+                directory,
                 MyriadCommand.TRAINING).call(option, "many");
 
         assertThat(output.exitCode()).as(output.err()).isEqualTo(2);

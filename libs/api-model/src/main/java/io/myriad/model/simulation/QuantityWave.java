@@ -1,7 +1,10 @@
-package io.myriad.api.value;
+package io.myriad.model.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+
+import io.myriad.api.value.GoDuration;
+import io.myriad.api.value.Quantity;
 
 /**
  * A quantity that may rise and fall: {@code 250m} always is the same, {@code 100m..500m/10m} rises evenly from the first

@@ -1,4 +1,4 @@
-package io.myriad.api.quota;
+package io.myriad.model.simulation;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
-import io.myriad.api.value.QuantityWave;
 
 /**
  * What the containers of a simulated pod use of a resource, as there are none to measure: what the pod's annotation says, or

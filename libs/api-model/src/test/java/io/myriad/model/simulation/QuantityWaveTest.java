@@ -1,4 +1,4 @@
-package io.myriad.api.value;
+package io.myriad.model.simulation;
 
 import java.time.Instant;
 
