@@ -14,6 +14,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.Settings;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 
 /** {@code bench fill} and the others that load one server. The load comes from a process of its own, which has more memory and the services' libraries. */

@@ -19,6 +19,7 @@ import io.myriad.cli.bench.Settings;
 import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.UpstreamServer;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.cli.terminal.Terminal;
 

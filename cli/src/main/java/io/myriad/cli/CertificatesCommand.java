@@ -19,6 +19,7 @@ import io.myriad.cli.api.SecretFiles;
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ServiceRange;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 import io.myriad.files.ControlCharacters;
 

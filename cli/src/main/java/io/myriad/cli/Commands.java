@@ -16,6 +16,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.settings.Setting;
 

@@ -8,6 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.error.UserError;
+
 /** {@code completion bash|zsh|fish}. */
 final class CompletionCommand implements Action {
 

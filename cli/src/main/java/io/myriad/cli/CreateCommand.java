@@ -14,6 +14,7 @@ import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.LocalAddress;
 import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ExtraFlags;

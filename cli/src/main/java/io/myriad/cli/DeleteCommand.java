@@ -10,6 +10,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 
 /** {@code delete cluster}: processes, data and kubeconfig entries. */

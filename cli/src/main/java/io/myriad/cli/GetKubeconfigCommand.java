@@ -8,6 +8,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.error.UserError;
 
 /** {@code get kubeconfig}: the administrator's, complete in itself. */
 final class GetKubeconfigCommand implements Action {

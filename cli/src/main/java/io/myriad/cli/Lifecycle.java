@@ -26,6 +26,7 @@ import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.Port;
 import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.process.ProcessExit;
 import io.myriad.cli.process.Supervisor;

@@ -12,6 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+import io.myriad.cli.error.UserError;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 

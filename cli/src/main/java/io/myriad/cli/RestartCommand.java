@@ -10,6 +10,7 @@ import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.Component;
+import io.myriad.cli.error.UserError;
 
 /** {@code restart COMPONENT}. */
 final class RestartCommand implements Action {

@@ -10,6 +10,7 @@ import io.myriad.cli.cluster.AllInOneArguments;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -10,6 +10,7 @@ import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.Component;
 import io.myriad.cli.cluster.LocalAddress;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.process.Supervisor;
 
 /** {@code start}: starts a stopped cluster with its data. */

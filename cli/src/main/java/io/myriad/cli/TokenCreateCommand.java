@@ -14,6 +14,7 @@ import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
 

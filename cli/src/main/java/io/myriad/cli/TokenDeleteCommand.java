@@ -8,6 +8,7 @@ import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
 import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.error.UserError;
 
 /** {@code token delete TOKEN}. */
 final class TokenDeleteCommand implements Action {

@@ -14,6 +14,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.JavaCommand;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

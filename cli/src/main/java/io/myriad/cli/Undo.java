@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
+import io.myriad.cli.error.UserError;
 import io.myriad.files.FileErrors;
 
 /** What has to be undone however the command ends, also when it is interrupted: the last first, and each once. */

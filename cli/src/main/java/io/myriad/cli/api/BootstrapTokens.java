@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.cli.terminal.Terminal;
 import io.myriad.control.client.TransportException;

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.URI;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /**
  * Keeps load away from servers that nobody meant: one that is not on the loopback interface gets a request only after an answer of the user, or with {@code --yes}.

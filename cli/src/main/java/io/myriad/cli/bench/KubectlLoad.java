@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 
 /** Runs {@code kubectl get pods --all-namespaces}, one after the other. Most of its time is kubectl's own. */

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /** Requests under way, a limited number at a time, and how long they take. Closing waits for their answers. */
 final class Requests implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;

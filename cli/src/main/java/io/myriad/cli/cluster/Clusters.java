@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.files.TextFile;

@@ -6,7 +6,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /** The addresses of this machine. */
 public final class LocalAddress {

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /**
  * The ports of a cluster. They are chosen once, when it is created, so that its addresses stay the same over restarts.

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-import io.myriad.cli.UserError;
 import io.myriad.cli.api.ApiClient;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.process.ProcessIdentity;
 
 /**

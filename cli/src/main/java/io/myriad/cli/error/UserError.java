@@ -1,4 +1,4 @@
-package io.myriad.cli;
+package io.myriad.cli.error;
 
 /** An error that the user can fix. Its message is printed without a stack trace. */
 public final class UserError extends RuntimeException {

@@ -31,7 +31,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.files.TextFile;
 
 /**

@@ -41,7 +41,7 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
      *            the environment's variables
      * @param configFile
      *            the file that {@code --config} names
-     * @throws io.myriad.cli.UserError
+     * @throws io.myriad.cli.error.UserError
      *             naming the source and the value if a value is not valid, also when another source overrides it
      */
     public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,

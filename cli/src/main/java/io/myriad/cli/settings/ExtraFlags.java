@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /**
  * The user's flags for the services of a cluster. Whether a service knows a flag is for the service to say.

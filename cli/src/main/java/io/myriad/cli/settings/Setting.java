@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /**
  * The settings of a new cluster. Each defines a flag, a {@code MYRIAD_*} variable, a key of the configuration file,

@@ -3,7 +3,7 @@ package io.myriad.cli.settings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ExtraFlags.Flag;
 
 /** Paths as users write them where no shell expands them: in files, and after the {@code =} of a flag. */

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 
 /** Reads YAML as nodes, which know their lines, with errors for the user. */
 public final class YamlNodes {

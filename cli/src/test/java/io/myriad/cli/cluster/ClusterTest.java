@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.cli.UserError;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;

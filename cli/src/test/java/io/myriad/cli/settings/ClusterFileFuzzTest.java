@@ -3,7 +3,7 @@ package io.myriad.cli.settings;
 import java.nio.file.Path;
 import java.util.List;
 
-import io.myriad.cli.UserError;
+import io.myriad.cli.error.UserError;
 import io.myriad.testing.FuzzTarget;
 
 class ClusterFileFuzzTest extends FuzzTarget {
