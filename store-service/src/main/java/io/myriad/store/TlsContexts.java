@@ -38,7 +38,7 @@ final class TlsContexts {
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
             ApplicationProtocolNames.HTTP_1_1, ApplicationProtocolNames.HTTP_2);
 
-    /** Of the store that Netty keeps keys in, in memory only; the usual type takes longer to encrypt them than a handshake. */
+    /** The type of Netty's in-memory key store. The default type takes longer to encrypt a key than a TLS handshake. */
     private static final String KEY_STORE_TYPE = "JKS";
 
     private TlsContexts() {}

@@ -48,9 +48,9 @@ final class CacheCore {
     private int dispatched;
 
     /**
-     * @param store the resource's objects in the store
-     * @param watchField the selectable field by whose values watches subscribe, or null
-     * @param feed brings the changes
+     * @param store the store client for this resource
+     * @param watchField the selectable field by which watches are indexed (upstream's trigger index), or null
+     * @param feed the source of store events
      * @param nanoTime the clock
      */
     CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, Feed feed, LongSupplier nanoTime) {
@@ -64,12 +64,12 @@ final class CacheCore {
         this.indexes = new Indexes(store.indexer(), feed.writer());
     }
 
-    /** What readers see. */
+    /** Returns the latest published snapshot. */
     CacheState state() {
         return state;
     }
 
-    /** The revision up to which everything has been received; read it before {@link #state}. */
+    /** Returns the revision up to which all store events have been received. Read it before {@link #state}. */
     long head() {
         return feed.head();
     }
@@ -98,12 +98,12 @@ final class CacheCore {
         return store.kind();
     }
 
-    /** Counts a watch that fell out of the history. */
+    /** Counts a watch that was terminated because its next event was evicted from the event history. */
     void fellBehind() {
         store.metrics().terminatedWatchers.increment();
     }
 
-    /** Begins to hold changes back; the objects are then read from the store. */
+    /** Starts buffering store events; the caller then lists the objects from the store. */
     void startLoading() {
         dropHeldBack();
         heldBackAll = true;
@@ -129,10 +129,10 @@ final class CacheCore {
     }
 
     /**
-     * Takes the objects that have been read, and applies what was written since.
+     * Installs the listed objects and applies the events buffered since the list.
      *
-     * @param complete the revision up to which changes have been received
-     * @return false when too much was held back or changes are missing: it has to be read again
+     * @param complete the revision up to which events have been received
+     * @return false if the buffer overflowed or events are missing, in which case the caller must relist
      */
     boolean install(CacheLoader.Loaded loaded, long complete) {
         if (phase != Phase.LOADING || !heldBackAll) {
@@ -145,7 +145,8 @@ final class CacheCore {
         history.clear(loaded.revision());
         tree = ObjectTree.ofSorted(loaded.objects());
         count(loaded.objects().stream().mapToLong(CacheMemory::sizeOf).sum() - objectBytes);
-        // Not ready yet: a reader who knows the feed's head would take this for all that there is.
+        // Not marked ready yet: a reader that has read the head revision would assume this snapshot is current up to
+        // it.
         state = new CacheState(tree, loaded.revision(), history.nextSequence() - 1, state.epoch() + 1, false);
         history.checkpoint(state);
         topics.begin(history.nextSequence());
@@ -162,7 +163,7 @@ final class CacheCore {
         return true;
     }
 
-    /** Applies the changes after a revision, with the snapshots that lists of older versions need. */
+    /** Applies the changes after a revision, and records checkpoints for lists at older resource versions. */
     private void replay(List<Change> changes, long after) {
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
@@ -176,7 +177,7 @@ final class CacheCore {
         }
     }
 
-    /** Changes have been missed: nothing can be read until the objects have been read from the store again. */
+    /** Invalidates the cache after events were missed. Reads are not served until it has been reinitialized. */
     void lost() {
         phase = Phase.EMPTY;
         dropHeldBack();
@@ -188,7 +189,7 @@ final class CacheCore {
         state = new CacheState(last.tree(), last.revision(), last.sequence(), last.epoch(), false);
     }
 
-    /** Ends all watches; nothing can be read any more. */
+    /** Terminates all watches and stops serving reads. */
     void close() {
         lost();
         history.clear(state.revision());
@@ -198,7 +199,7 @@ final class CacheCore {
         topics.wakeAll();
     }
 
-    /** Takes a change. Answers whether it is the batch's first one for this resource. */
+    /** Processes a store event. Returns whether it is the first event of the current batch for this resource. */
     boolean receive(Change change) {
         if (phase == Phase.LOADING) {
             if (heldBackAll) {
@@ -248,7 +249,7 @@ final class CacheCore {
         return (int) TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong());
     }
 
-    /** Shows the batch to readers, as the state at {@code complete}. */
+    /** Publishes the current batch to readers as the snapshot at revision {@code complete}. */
     void publish(long complete) {
         indexes.beforePublish(batch);
         topics.publish();
@@ -263,13 +264,13 @@ final class CacheCore {
         inBatch = false;
     }
 
-    /** Wakes the watches that the batch concerns. */
+    /** Notifies the watches that the current batch may affect. */
     void wake() {
         store.metrics().eventsDispatched.increment(dispatched);
         topics.wake(history.nextSequence());
     }
 
-    /** Forgets what is too old, or has been compacted in the store. */
+    /** Evicts history that has expired or has been compacted in the store. */
     void trim(long compactedRevision) {
         history.trim(seconds());
         topics.trim();

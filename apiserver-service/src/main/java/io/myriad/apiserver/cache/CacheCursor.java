@@ -14,9 +14,9 @@ import io.myriad.apiserver.storage.WatchCursor;
  * A watch on the cache: a position in the event history and a filter. Delivers the objects of the initial snapshot if
  * the watch asked for them, then the events that follow it.
  *
- * <p>{@link #poll} sets {@code idle} before it returns that there is nothing, and checks once more; the writer
- * publishes before it reads {@code idle}, and calls {@code onReady} if it was the one to reset it. So no event is
- * missed, and busy consumers are not notified repeatedly.
+ * <p>{@link #poll} sets {@code idle} and checks for events once more before it returns null; the writer publishes
+ * before it reads {@code idle}, and calls {@code onReady} only if it resets the flag. So no event is missed, and busy
+ * consumers are not notified repeatedly.
  */
 final class CacheCursor implements WatchCursor {
 
@@ -27,13 +27,13 @@ final class CacheCursor implements WatchCursor {
     private final AtomicBoolean idle = new AtomicBoolean(true);
 
     private @Nullable Topic topic;
-    /** The {@link Fingerprint} of its events. */
+    /** The {@link Fingerprint} bits that every event for this watch contains. */
     private long wanted;
     private @Nullable Iterator<CachedObject> initial;
     private boolean initialEndDue;
-    /** The version from which the watch starts; older events are not for it, nor are bookmarks. */
+    /** The resource version at which the watch starts; older events and bookmarks are not sent. */
     private long startRevision;
-    /** The last event that has been looked at. */
+    /** The sequence number of the last event examined. */
     private long position;
     private int epoch;
     private @Nullable Event ahead;
@@ -46,17 +46,17 @@ final class CacheCursor implements WatchCursor {
         this.onReady = onReady;
     }
 
-    /** Subscribes; from here on the watch is woken. Done before {@link #start}, so that nothing comes in between. */
+    /** Subscribes the watch to notifications. Called before {@link #start}, so that no event is missed in between. */
     void subscribe() {
         topic = core.topics().subscribe(this, core.topics().keyFor(filter));
         wanted = core.topics().fingerprintOf(filter);
     }
 
     /**
-     * Sets the start behind a state.
+     * Positions the watch just after a snapshot.
      *
-     * @param state the state that the watch knows
-     * @param revision the version to start from
+     * @param state the snapshot whose events are skipped
+     * @param revision the resource version to start from
      */
     void start(CacheState state, long revision) {
         position = state.sequence();
@@ -64,7 +64,7 @@ final class CacheCursor implements WatchCursor {
         epoch = state.epoch();
     }
 
-    /** Starts in the middle of the history. */
+    /** Positions the watch at a sequence number within the event history. */
     void start(long lastSequence, long revision, int ofEpoch) {
         position = lastSequence;
         startRevision = revision;
@@ -72,22 +72,22 @@ final class CacheCursor implements WatchCursor {
     }
 
     /**
-     * Sends a state first.
+     * Sets the initial events of the watch.
      *
-     * @param objects the state's selected objects
-     * @param endBookmark whether a bookmark says when they are all sent
+     * @param objects the objects of the snapshot that match the selector
+     * @param endBookmark whether a bookmark marks the end of the initial events
      */
     void sendFirst(Iterator<CachedObject> objects, boolean endBookmark) {
         initial = objects;
         initialEndDue = endBookmark;
     }
 
-    /** Makes the watch end with an error. */
+    /** Terminates the watch with an ERROR event. */
     void fail(Status status) {
         ahead = new Event(EventType.ERROR, null, 0, false, status);
     }
 
-    /** Called by the writer after it has published something that may concern this watch. */
+    /** Called by the writer thread after it has published events that may match this watch. */
     void wake() {
         if (idle.get() && idle.compareAndSet(true, false)) {
             onReady.run();
@@ -135,7 +135,7 @@ final class CacheCursor implements WatchCursor {
         return new Event(EventType.BOOKMARK, null, startRevision, true, null);
     }
 
-    /** The next event for this watch up to a state, or null. */
+    /** Returns the next matching event up to the given snapshot, or null. */
     private @Nullable Event next(CacheState state) {
         if (state.epoch() != epoch) {
             return tooOld();

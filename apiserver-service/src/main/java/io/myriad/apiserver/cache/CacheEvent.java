@@ -12,17 +12,15 @@ final class CacheEvent {
     private final @Nullable CachedObject before;
     private final @Nullable CachedObject after;
     private final int seconds;
-    /** See {@link #gone}; made by the first watch that needs it, several may at once. */
+    /** Lazily computed by {@link #gone}; several watches may compute it concurrently. */
     private @Nullable CachedObject gone;
 
     /**
-     * An event.
-     *
-     * @param sequence its number in the history
-     * @param revision the store's revision
-     * @param before the object before it, or null
-     * @param after the object after it, or null
-     * @param seconds when it was received, in seconds of the cache's clock
+     * @param sequence the sequence number in the event history
+     * @param revision the store revision
+     * @param before the previous object, or null for a create
+     * @param after the new object, or null for a delete
+     * @param seconds the time of receipt, in seconds of the cache's clock
      */
     CacheEvent(long sequence, long revision, @Nullable CachedObject before, @Nullable CachedObject after, int seconds) {
         if (before == null && after == null) {
@@ -53,7 +51,7 @@ final class CacheEvent {
         return after;
     }
 
-    /** The object after the event, or before it when it was deleted. */
+    /** Returns the new object, or the previous one for a delete. */
     CachedObject object() {
         if (after != null) {
             return after;
@@ -68,12 +66,12 @@ final class CacheEvent {
         return seconds;
     }
 
-    /** How many bytes the history keeps alive for this event alone. */
+    /** Returns the number of bytes that are retained only because this event is in the history. */
     long retainedBytes() {
         return before == null ? 0 : before.bytes().length;
     }
 
-    /** The object before the event at the event's version: what a watch that it leaves is sent. */
+    /** Returns the previous object with the event's resource version, as sent in a DELETED watch event. */
     CachedObject gone(Indexer indexer) {
         CachedObject made = gone;
         if (made == null) {

@@ -3,22 +3,23 @@ package io.myriad.apiserver.cache;
 import io.myriad.metrics.HeapShare;
 
 /**
- * The bounds of a watch cache.
+ * The limits of a watch cache.
  *
- * @param historyMin events kept however old they are
- * @param historyMax events kept at the most; a power of two
- * @param historyMillis how long an event is kept while there is room: longer than the time between two bookmarks, so that a
- *            client that has one can go on from it
- * @param objectBytes what all objects may take in memory, of all resources
- * @param historyBytes what objects may take that have been replaced or deleted, of all resources
- * @param checkpointEvents after how many events a tree is kept for lists of older versions; what lies between is replayed
- * @param freshMillis how long a read waits for the version that it needs
- * @param initializationMillis how long a request waits for a cache that is being filled
- * @param loadBytes what changes may take that are held back while caches are being filled; with more a cache starts again
+ * @param historyMin the number of events kept regardless of their age
+ * @param historyMax the maximum number of events kept; a power of two
+ * @param historyMillis how long an event is kept if capacity allows; longer than the bookmark interval, so that a
+ *         client can resume from its last bookmark
+ * @param objectBytes the memory limit for current objects, across all resources
+ * @param historyBytes the memory limit for replaced and deleted objects, across all resources
+ * @param checkpointEvents the number of events between the snapshots kept for lists at older resource versions; events
+ *         in between are replayed
+ * @param freshMillis how long a read waits for the cache to reach the required resource version
+ * @param initializationMillis how long a request waits for the cache to initialize
+ * @param loadBytes the memory limit for events buffered during initialization; a cache that exceeds it relists
  */
 record CacheLimits(int historyMin, int historyMax, long historyMillis, long objectBytes, long historyBytes,
         int checkpointEvents, long freshMillis, long initializationMillis, long loadBytes) {
-    /** As much as this process has memory for. */
+    /** Returns the default limits, with the memory limits derived from the maximum heap size. */
     static CacheLimits ofHeap() {
         return new CacheLimits(128, 1 << 17, 75_000, HeapShare.API_OBJECTS.bytes(), HeapShare.API_HISTORY.bytes(), 512,
                 3_000, 10_000, HeapShare.API_LOADING.bytes());

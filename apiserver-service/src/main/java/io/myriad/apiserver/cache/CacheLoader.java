@@ -16,10 +16,10 @@ final class CacheLoader {
     private static final long PAGE_BYTES = 4L << 20;
 
     /**
-     * What was read.
+     * The result of the initial list.
      *
      * @param objects all objects at {@code revision}, in key order
-     * @param changes what was written after that
+     * @param changes the changes after {@code revision}
      * @param complete the revision up to which {@code changes} is complete
      */
     record Loaded(List<CachedObject> objects, long revision, List<Change> changes, long complete) {}
@@ -31,16 +31,16 @@ final class CacheLoader {
         this.store = store;
     }
 
-    /** The most objects that one attempt has read: attempts that fail in the same place again add nothing. */
+    /** Returns the highest number of objects read by any one attempt, so repeated failures do not count as progress. */
     int progress() {
         return progress;
     }
 
     /**
-     * Reads the objects as they were some revisions ago, and the changes since then, so that watches go on here that
-     * another server has served. Without a past that can be read, reads the current objects.
+     * Lists the objects at an earlier revision and reads the changes since, so that watches started on another API
+     * server can resume on this one. Falls back to the current objects if that history is unavailable.
      *
-     * @param revisions how far to go back, unless the store has been compacted since
+     * @param revisions how many revisions to go back, limited by the last compaction
      */
     Loaded loadWithPast(int revisions, CacheMemory memory) throws CompactedException, InterruptedException {
         KeyValueStore.Revisions now = store.revisions();
@@ -51,22 +51,23 @@ final class CacheLoader {
         try {
             List<CachedObject> objects = read(ObjectTree.EMPTY, past).objects();
             PastChanges.Read since = store.changes(past, now.revision(), memory);
-            // Custom resources without objects are most likely new. As in kube-apiserver, their watches cannot begin earlier.
+            // A custom resource without objects is most likely new. As in kube-apiserver, its watches cannot start
+            // earlier.
             boolean defined = store.kind().encoding() == StoredKind.Encoding.PROTOBUF || !objects.isEmpty();
             if (since != null && (defined || !since.changes().isEmpty())) {
                 return new Loaded(objects, past, since.changes(), since.complete());
             }
         } catch (CompactedException tooFar) {
-            // Somebody else compacts the store too.
+            // Another client has compacted the store further: list at the current revision.
         }
         return load(ObjectTree.EMPTY);
     }
 
     /**
-     * Reads the objects at the revision that is current when the first page is read.
+     * Lists the objects at the revision that is current when the first page is read.
      *
-     * @param known the objects that are known: the same versions are taken from there, so that they are not kept twice
-     * @throws CompactedException when reading took longer than the store keeps its history
+     * @param known the objects already cached; unchanged ones are reused to avoid duplicates in memory
+     * @throws CompactedException if the revision was compacted before the last page was read
      */
     Loaded load(ObjectTree known) throws CompactedException {
         return read(known, 0);

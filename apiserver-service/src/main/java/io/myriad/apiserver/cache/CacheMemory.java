@@ -19,11 +19,11 @@ import io.myriad.apiserver.storage.StorageStatus;
  */
 final class CacheMemory {
     private static final Logger LOG = LoggerFactory.getLogger(CacheMemory.class);
-    /** What an object takes beside its bytes, roughly: itself, its name, its places in the tree and in the indexes. */
+    /** Approximate overhead per object: the object header, its name, and its entries in the tree and the indexes. */
     private static final int OBJECT_BYTES = 250;
-    /** An object may always grow by as much: a deletion begins with a mark and ends with the last finalizer. */
+    /** Growth that is always allowed, because a graceful deletion has to add a deletionTimestamp and finalizers. */
     private static final int MARK_BYTES = 1 << 10;
-    /** Below this share of the limit, in percent, there is room again as far as the log is concerned. */
+    /** Recovery from a full cache is logged once usage falls below this percentage of the limit. */
     private static final int ROOM_PERCENT = 95;
 
     private final long objectLimit;
@@ -37,11 +37,9 @@ final class CacheMemory {
     private volatile boolean full;
 
     /**
-     * Nothing is in memory yet.
-     *
-     * @param objectLimit what all objects may take
-     * @param historyLimit what objects may take that were replaced or deleted
-     * @param loadingLimit what changes may take that wait while caches are being filled
+     * @param objectLimit the limit in bytes for current objects
+     * @param historyLimit the limit in bytes for replaced and deleted objects
+     * @param loadingLimit the limit in bytes for events buffered while caches initialize
      */
     CacheMemory(long objectLimit, long historyLimit, long loadingLimit) {
         this.objectLimit = objectLimit;
@@ -49,7 +47,7 @@ final class CacheMemory {
         this.loadingLimit = loadingLimit;
     }
 
-    /** Shows what is taken, and what was refused. */
+    /** Registers the metrics for memory usage and rejected writes. */
     void register(MeterRegistry metrics) {
         gauge(metrics, "objects", objects);
         gauge(metrics, "history", history);
@@ -62,12 +60,12 @@ final class CacheMemory {
                 .register(metrics);
     }
 
-    /** What an object takes. */
+    /** Returns the estimated heap size of an object in bytes. */
     static long sizeOf(CachedObject object) {
         return object.bytes().length + OBJECT_BYTES;
     }
 
-    /** The caches hold so much more, or less. */
+    /** Adds to the memory used by current objects; {@code bytes} may be negative. */
     void addObjects(long bytes) {
         if (objects.addAndGet(bytes) < objectLimit / 100 * ROOM_PERCENT && full) {
             full = false;
@@ -75,32 +73,32 @@ final class CacheMemory {
         }
     }
 
-    /** The histories hold so much more, or less. */
+    /** Adds to the memory used by the event histories; {@code bytes} may be negative. */
     void addHistory(long bytes) {
         history.addAndGet(bytes);
     }
 
-    /** By how much the histories take more than they may. */
+    /** Returns the number of bytes by which the event histories exceed their limit. */
     long historyExcess() {
         return history.get() - historyLimit;
     }
 
-    /** So much more waits, or less, while a cache is being filled; false when that is too much. */
+    /** Adds to the memory used by events buffered during initialization. Returns false if that exceeds the limit. */
     boolean addLoading(long bytes) {
         return loading.addAndGet(bytes) <= loadingLimit;
     }
 
     /**
-     * Makes room for a new object that is about to be written, until {@link #arrived}.
+     * Reserves memory for an object that is about to be created, until {@link #arrived} is called.
      *
-     * @return what was taken
-     * @throws io.myriad.api.StatusException 507 when there is none
+     * @return the number of bytes reserved
+     * @throws io.myriad.api.StatusException 507 if the limit would be exceeded
      */
     long admit(byte[] stored) {
         return admit(stored.length + (long) OBJECT_BYTES);
     }
 
-    /** The same for an object that is about to take another one's place. */
+    /** Reserves memory for the growth of an object that is about to be updated. */
     long admit(CachedObject replaced, byte[] stored) {
         long growth = (long) stored.length - replaced.bytes().length;
         return growth <= MARK_BYTES ? 0 : admit(growth);
@@ -123,7 +121,7 @@ final class CacheMemory {
                         + (objectLimit >> 20) + " MiB: delete objects or increase the API server's heap");
     }
 
-    /** The written object has come, or was not written. */
+    /** Releases a reservation after the write has completed or failed. */
     void arrived(long admitted) {
         arriving.addAndGet(-admitted);
     }

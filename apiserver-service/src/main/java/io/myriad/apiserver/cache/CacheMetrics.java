@@ -46,7 +46,7 @@ final class CacheMetrics {
         this.registry = registry;
         this.tags = Tags.of("group", group, "resource", resource);
         this.eventsReceived = registry.counter("apiserver_watch_cache_events_received", tags);
-        // Every event is for the cache: the store is watched for nothing else.
+        // Same count as the cache's received events, since the store is watched only for the caches.
         FunctionCounter.builder("apiserver_storage_events_received_total", eventsReceived, Counter::count).tags(tags)
                 .register(registry);
         this.eventsDispatched = registry.counter("apiserver_watch_cache_events_dispatched", tags);
@@ -68,24 +68,24 @@ final class CacheMetrics {
         return Timer.builder(name).tags(with).serviceLevelObjectives(bounds).register(registry);
     }
 
-    /** Shows a number that changes by itself. */
+    /** Registers a gauge that is removed on {@link #close}. */
     <T> void gauge(String name, T of, ToDoubleFunction<T> value) {
         gauges.add(Gauge.builder(name, of, value).tags(tags).strongReference(true).register(registry));
     }
 
-    /** Shows no numbers of a cache that is gone any more. */
+    /** Unregisters the gauges of this cache. */
     void close() {
         gauges.forEach(registry::remove);
     }
 
-    /** Counts a list by how it was answered: the index that was used, or empty for a scan. */
+    /** Counts a list served from the cache, by the index used; {@code index} is empty for a full scan. */
     void list(String index, int returned) {
         counters.computeIfAbsent("list " + index,
                 first -> registry.counter("apiserver_cache_list", tags.and("index", index))).increment();
         listed.record(returned);
     }
 
-    /** Counts a linearizable read that was answered from the cache, or was not. */
+    /** Counts a consistent read, by whether the cache could serve it. */
     void consistentRead(boolean success) {
         counters.computeIfAbsent("read " + success, first -> registry.counter(
                 "apiserver_watch_cache_consistent_read", tags.and("success", Boolean.toString(success), "fallback",
@@ -93,7 +93,7 @@ final class CacheMetrics {
                 .increment();
     }
 
-    /** Sends a request to the store, measured. */
+    /** Runs a store request and records its latency. */
     <T> T request(String operation, Supplier<T> request) {
         Timer timer = storeRequests.computeIfAbsent(operation,
                 first -> timer("etcd_request_duration", tags.and("operation", operation), STORE_SECONDS));

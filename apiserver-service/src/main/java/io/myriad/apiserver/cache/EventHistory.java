@@ -18,7 +18,7 @@ import io.myriad.apiserver.storage.CachedObject;
  * event carries its number, so a slot that was overwritten is detected. Numbers continue when the history is cleared.
  */
 final class EventHistory {
-    /** Events with their {@link Fingerprint}s, which lie side by side so that thousands are compared in microseconds. */
+    /** The ring buffer. {@link Fingerprint}s are in a separate array, so that thousands are scanned in microseconds. */
     private static final class Ring {
         final AtomicReferenceArray<CacheEvent> events;
         final long[] fingerprints;
@@ -38,7 +38,7 @@ final class EventHistory {
 
         void put(CacheEvent event, long fingerprint) {
             int slot = slot(event.sequence());
-            VarHandle.storeStoreFence(); // whoever sees this fingerprint sees that the slot's former event is gone
+            VarHandle.storeStoreFence(); // a reader that sees the new fingerprint must also see that the old event was evicted
             fingerprints[slot] = fingerprint;
             events.setRelease(slot, event);
         }
@@ -53,11 +53,11 @@ final class EventHistory {
     private final CacheLimits limits;
     private final CacheMemory memory;
     private volatile Ring ring;
-    /** The number of the oldest event; one more than {@link #last} when there is none. */
+    /** The sequence number of the oldest event; {@link #last} + 1 if the history is empty. */
     private volatile long first = 1;
-    /** The last revision that is forgotten: a watch may start from it, not from an older one. */
+    /** The revision of the last evicted event, which is the oldest revision that a watch can start from. */
     private volatile long forgotten;
-    /** The last event's number. Only for the writer: readers know it from the state that they read. */
+    /** The sequence number of the newest event. Writer thread only: readers take it from their snapshot. */
     private long last;
     private long retainedBytes;
     private final ConcurrentSkipListMap<Long, CacheState> checkpoints = new ConcurrentSkipListMap<>();
@@ -68,12 +68,11 @@ final class EventHistory {
         this.ring = new Ring(Integer.highestOneBit(Math.max(2, limits.historyMin())));
     }
 
-    /** The number of the next event. */
     long nextSequence() {
         return last + 1;
     }
 
-    /** Adds an event with {@link #nextSequence}, forgetting the oldest ones where there is no room. */
+    /** Appends an event numbered {@link #nextSequence}, evicting the oldest events if the buffer is full. */
     void append(CacheEvent event, long fingerprint) {
         while (last - first + 1 == ring.capacity()) {
             if (ring.capacity() < limits.historyMax()
@@ -93,19 +92,19 @@ final class EventHistory {
         memory.addHistory(bytes);
     }
 
-    /** What is kept alive for this history alone. */
+    /** Returns the number of bytes that are retained only by this history. */
     long retainedBytes() {
         return retainedBytes;
     }
 
-    /** Forgets the oldest events until no more than {@code bytes} are kept alive for the others. */
+    /** Evicts the oldest events until the history retains at most {@code bytes}. */
     void shrink(long bytes) {
         while (retainedBytes > bytes && last >= first) {
             forgetOldest();
         }
     }
 
-    /** Forgets events that are too old, and shrinks a ring that is mostly empty. */
+    /** Evicts expired events, and shrinks the ring buffer if it is mostly empty. */
     void trim(int nowSeconds) {
         while (last - first + 1 > limits.historyMin()
                 && nowSeconds - oldest().seconds() > limits.historyMillis() / 1_000) {
@@ -117,7 +116,7 @@ final class EventHistory {
         }
     }
 
-    /** Forgets everything: the cache has been filled anew at {@code revision}. */
+    /** Discards all events after the cache was reinitialized at {@code revision}. */
     void clear(long revision) {
         forgotten = revision;
         first = last + 1;
@@ -154,18 +153,18 @@ final class EventHistory {
         ring = resized;
     }
 
-    /** The event of a number up to the last one published, or null when it is forgotten. */
+    /** Returns the published event with this sequence number, or null if it has been evicted. */
     @Nullable
     CacheEvent at(long sequence) {
         return ring.at(sequence);
     }
 
     /**
-     * The number of the first event from {@code from} on that may be about the wanted values; one more than {@code to} when there
-     * is none. If {@code from} is forgotten, nothing is skipped.
+     * Returns the sequence number of the first event at or after {@code from} whose fingerprint may match, or
+     * {@code to + 1} if there is none. Nothing is skipped if {@code from} has been evicted.
      *
-     * @param to the last published number
-     * @param wanted a {@link Fingerprint}
+     * @param to the last published sequence number
+     * @param wanted the {@link Fingerprint} to match
      */
     long skipOthers(long from, long to, long wanted) {
         Ring current = ring;
@@ -176,7 +175,7 @@ final class EventHistory {
         while (sequence <= to && !Fingerprint.mayContain(current.fingerprints[current.slot(sequence)], wanted)) {
             sequence++;
         }
-        VarHandle.acquireFence(); // slots are reused in order: none has been if the first one still has its event
+        VarHandle.acquireFence(); // slots are overwritten in order: if the first still holds its event, so do all later ones
         return current.at(from) == null ? from : sequence;
     }
 
@@ -194,10 +193,10 @@ final class EventHistory {
     }
 
     /**
-     * The number of the first event after a revision; one more than {@code to} when there is none.
+     * Returns the sequence number of the first event after a revision, or {@code to + 1} if there is none.
      *
-     * @param to the last published number
-     * @return 0 when events after the revision are forgotten
+     * @param to the last published sequence number
+     * @return 0 if events after the revision have been evicted
      */
     long firstAfter(long revision, long to) {
         long low = first;
@@ -209,7 +208,7 @@ final class EventHistory {
             long middle = (low + high) >>> 1;
             CacheEvent event = at(middle);
             if (event == null || event.revision() <= revision) {
-                // A forgotten one is older than any that is not.
+                // Evicted events are older than all retained ones, so search the upper half.
                 low = middle + 1;
             } else {
                 high = middle;
@@ -218,7 +217,7 @@ final class EventHistory {
         return revision < forgotten ? 0 : low;
     }
 
-    /** Keeps the state for lists of older versions, now and then. */
+    /** Periodically retains a snapshot, to serve lists at older resource versions. */
     void checkpoint(CacheState state) {
         Map.Entry<Long, CacheState> latest = checkpoints.lastEntry();
         if (latest == null || state.sequence() - latest.getValue().sequence() >= limits.checkpointEvents()) {
@@ -226,7 +225,7 @@ final class EventHistory {
         }
     }
 
-    /** Drops what could make a tree of a version before {@code revision}. */
+    /** Discards the checkpoints that are only needed for snapshots older than {@code revision}. */
     void forgetCheckpoints(long revision) {
         Map.Entry<Long, CacheState> floor = checkpoints.floorEntry(revision);
         if (floor != null) {
@@ -235,10 +234,10 @@ final class EventHistory {
     }
 
     /**
-     * The state at a version older than the current state's, or null when it cannot be made any more.
+     * Reconstructs the snapshot at an older revision. Returns null if the history no longer covers it.
      *
-     * @param revision any version up to the current state's
-     * @param current the current state
+     * @param revision a revision up to that of {@code current}
+     * @param current the current snapshot
      */
     @Nullable
     CacheState at(long revision, CacheState current) {

@@ -26,35 +26,35 @@ import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.StoredKind;
 
 /**
- * The single watch on the store that feeds all watch caches, and the thread that updates them.
+ * The single watch on the store that feeds all watch caches, and the writer thread that updates them.
  *
- * <p>One watch for all resources delivers events in the order of revisions, so each event tells every cache how
- * current it is. A read that needs revision n waits for the event of n, whatever its resource; a progress
- * notification is only requested if n was written outside the watched keys. The cost is looking at the keys of
- * resources that nobody has asked for.
+ * <p>One watch for all resources delivers events in revision order, so each event tells every cache how current it is.
+ * A read that needs revision n waits for the event of n, whatever its resource; a progress notification is only
+ * requested if n was written outside the watched keys. The cost is that events of uncached resources are received and
+ * discarded.
  *
- * <p>The head advances after the caches have published all events up to it, so a reader that reads the head first and
- * then a snapshot sees everything up to that head.
+ * <p>The head revision advances after the caches have published all events up to it, so a reader that reads the head
+ * first and then a snapshot sees everything up to that head.
  *
- * <p>When events were lost, because the store compacted them during an outage or was restored from a backup, all
- * caches are reinitialized.
+ * <p>When events were lost, because the store compacted them during an outage or was restored from a backup, all caches
+ * are reinitialized.
  */
 final class Feed implements AutoCloseable {
-    /** A part of the keys. Called on the writer thread. */
+    /** A watch cache that receives the events under one key prefix. Called on the writer thread. */
     interface Target {
         CacheCore core();
 
-        /** Revisions are missing: the objects must be read again when the feed is {@link Feed#live}. */
+        /** Reports that events were lost. The cache must relist once the watch is {@link Feed#live} again. */
         void lost();
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     private static final long CONNECT_MIN_MILLIS = 50;
     private static final long CONNECT_MAX_MILLIS = 2_000;
-    /** How long a read waits for the event before it asks for progress, and then before it asks again. */
+    /** How long a read waits before it requests a progress notification, and then between further requests. */
     private static final long FIRST_PROGRESS_MILLIS = 5;
     private static final long NEXT_PROGRESS_MILLIS = 50;
-    /** The shortest time between two requests for progress, however many reads wait. */
+    /** The minimum interval between progress requests, regardless of the number of waiting reads. */
     private static final long PROGRESS_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long TRIM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -67,10 +67,10 @@ final class Feed implements AutoCloseable {
     private volatile boolean closed;
     private volatile CompletableFuture<Void> live = new CompletableFuture<>();
     private KeyValueStore.@Nullable Watch watch;
-    /** The newest value that was received. */
+    /** The last put event received. */
     private @Nullable Change lastPut;
 
-    /** By the key's part behind the root, up to and including its first or second slash. */
+    /** Caches by key prefix relative to the root, up to and including the first or second slash. */
     private final Map<String, Target> targets = new HashMap<>();
     private final List<CacheCore> touched = new ArrayList<>();
     private long trimmedNanos = System.nanoTime();
@@ -81,10 +81,8 @@ final class Feed implements AutoCloseable {
     private volatile int waiting;
 
     /**
-     * A feed that is not connected yet.
-     *
-     * @param root what all keys start with, slash included
-     * @param memory what the caches may take
+     * @param root the prefix of all keys, with a trailing slash
+     * @param memory the memory budget shared by the caches
      */
     Feed(KeyValueStore store, String root, CacheMemory memory) {
         this.store = store;
@@ -94,12 +92,11 @@ final class Feed implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("store-feed").factory());
     }
 
-    /** What the caches may take. */
     CacheMemory memory() {
         return memory;
     }
 
-    /** Runs tasks on the writer thread; after {@link #close} it drops them. */
+    /** Returns an executor for the writer thread, which drops tasks after {@link #close}. */
     Executor writer() {
         return task -> {
             try {
@@ -122,7 +119,7 @@ final class Feed implements AutoCloseable {
         }
     }
 
-    /** Asks the store until it answers; null when this is closed before. */
+    /** Retries a store request until it succeeds. Returns null if this watcher is closed first. */
     private <T> @Nullable T retrying(String purpose, Supplier<T> question) {
         long waitMillis = CONNECT_MIN_MILLIS;
         while (!closed) {
@@ -181,7 +178,7 @@ final class Feed implements AutoCloseable {
         live.complete(null);
     }
 
-    /** Finds out in the background whether the store still has the history that the caches are made of. */
+    /** Checks in the background that the store was not restored to a history that diverges from the caches. */
     private void compareHistory(KeyValueStore.Watch resumed) {
         HistoryMark mark = new HistoryMark(head, lastPut);
         Thread.ofVirtual().name("store-feed-compare").start(() -> {
@@ -196,17 +193,17 @@ final class Feed implements AutoCloseable {
         });
     }
 
-    /** Completes when changes are being received; replaced when they are lost. */
+    /** Returns a future that completes once the store watch is established. It is replaced when events are lost. */
     CompletableFuture<Void> live() {
         return live;
     }
 
-    /** Adds a part of the keys. */
+    /** Starts routing events to a cache. */
     void add(Target target) {
         writer().execute(() -> targets.put(routeOf(target.core().kind()), target));
     }
 
-    /** Removes a part of the keys. */
+    /** Stops routing events to a cache. */
     void remove(Target target) {
         writer().execute(() -> targets.remove(routeOf(target.core().kind()), target));
     }
@@ -273,7 +270,7 @@ final class Feed implements AutoCloseable {
     private void trim() {
         long excess = memory.historyExcess();
         if (excess > 0) {
-            // The resource whose history takes most forgets first: those with few or small changes keep theirs.
+            // Evict from the largest history first, so that resources with few or small changes keep theirs.
             targets.values().stream().map(target -> target.core().history())
                     .max(Comparator.comparingLong(EventHistory::retainedBytes))
                     .ifPresent(largest -> largest.shrink(largest.retainedBytes() - excess));
@@ -292,7 +289,7 @@ final class Feed implements AutoCloseable {
             watch = null;
         }
         lastPut = null;
-        compactedRevision = 0; // a restored store may have been compacted less; the next read tells
+        compactedRevision = 0; // a restored store may have a lower compaction revision; the next read updates it
         if (live.isDone()) {
             live = new CompletableFuture<>();
         }
@@ -303,7 +300,7 @@ final class Feed implements AutoCloseable {
         start();
     }
 
-    /** The revision up to which everything has been received and published. */
+    /** Returns the revision up to which all events have been received and published. */
     long head() {
         return head;
     }
@@ -334,7 +331,7 @@ final class Feed implements AutoCloseable {
         return now.revision();
     }
 
-    /** Notes how far the history has been compacted. */
+    /** Records the store's compaction revision. */
     void compacted(long revision) {
         if (revision > compactedRevision) {
             compactedRevision = revision;
@@ -342,9 +339,9 @@ final class Feed implements AutoCloseable {
     }
 
     /**
-     * Waits until everything up to a revision has been received.
+     * Waits until all events up to a revision have been received.
      *
-     * @return false when the time is over
+     * @return false on timeout
      */
     boolean await(long revision, long timeoutMillis) {
         if (head >= revision) {

@@ -3,19 +3,23 @@ package io.myriad.apiserver.cache;
 import java.time.Duration;
 
 /**
- * When the cache of a resource is filled, and how far back.
+ * When the watch cache of a resource is initialized, and how much event history it loads.
  *
- * @param deferral how long reads and writes of single objects leave the cache empty; lists and watches fill it at once
- * @param pastRevisions of how many revisions the changes are read at most, for watches that come from another server
+ * @param deferral the delay before a get or write of a single object triggers initialization; lists and watches trigger
+ *         it immediately
+ * @param pastRevisions the maximum number of past revisions to load, for watches that resume from another API server
  */
 record Filling(Duration deferral, int pastRevisions) {
     private static final Filling USUAL = new Filling(Duration.ZERO, Integer.MAX_VALUE);
     /**
-     * Few clients read events, but there may be more of them than of all other objects: a start needn't wait for them. They
-     * are cached all the same, because their memory is counted there.
+     * Events are rarely read but can outnumber all other objects, so startup does not wait for them. They are still
+     * cached, because the cache enforces the memory limit.
      */
     private static final Filling EVENTS = new Filling(Duration.ofMinutes(2), Integer.MAX_VALUE);
-    /** Most revisions of a large cluster renew a Lease. Whoever watches Leases hears of one every few seconds, and needs no more. */
+    /**
+     * Lease renewals make up most revisions of a large cluster. Lease watchers receive an event every few seconds, so a
+     * short history is enough.
+     */
     private static final Filling LEASES = new Filling(Duration.ZERO, 10_000);
 
     /** @param groupResource such as {@code deployments.apps} */

@@ -20,7 +20,7 @@ import io.myriad.apiserver.storage.KeyValueStore.KeyValue;
  */
 record HistoryMark(long head, @Nullable Change put) {
 
-    /** What is wrong with the store's history, or null when it is the same. Asks the store. */
+    /** Queries the store and describes how its history diverges from this mark; null if it does not. */
     @Nullable
     String difference(KeyValueStore store) {
         long now = store.revisions().revision();
@@ -33,7 +33,10 @@ record HistoryMark(long head, @Nullable Change put) {
         return "the store's revision " + put.revision() + " has changed";
     }
 
-    /** Whether the revision wrote the value. When it has been compacted nobody knows; then the caches had better be filled again. */
+    /**
+     * Whether the store has this put at its revision. False if the revision was compacted, since relisting is the safe
+     * choice then.
+     */
     private static boolean wasWritten(KeyValueStore store, Change put) {
         try {
             List<KeyValue> found = store.range(put.key(), put.key() + '\0', put.revision(), 1).items();

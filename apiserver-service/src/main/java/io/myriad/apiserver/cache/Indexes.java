@@ -23,28 +23,27 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 
 /**
- * Indexes for label and field selectors. The field by whose values watches subscribe has an index from the start; others
- * are built after lists have scanned for a field or label key a few times. Further lists wait for that: their scans would
- * take the processors from the writer.
+ * Indexes for label and field selectors. The field by which watches are indexed has an index from the start; other
+ * fields and label keys get one after a few lists have scanned for them. Further lists wait for the index, because
+ * their scans would compete with the writer thread for CPU.
  *
  * <p>Readers take no locks and still miss nothing. The writer adds an object to the sets of its new values before it
- * publishes the snapshot that has them, and removes it from the sets of its old values afterwards. A reader that
- * reads snapshot a, then the sets, then snapshot b finds in the sets every matching object that did not change
- * between a and b, and takes the others from the event history. The result can contain too many objects, so each one
- * is checked in the snapshot that is listed, which may be older than both. Selectors that require an absent value
- * never use a set.
+ * publishes the snapshot that has them, and removes it from the sets of its old values afterwards. A reader that reads
+ * snapshot a, then the sets, then snapshot b finds in the sets every matching object that did not change between a and
+ * b, and takes the others from the event history. The result can contain too many objects, so each one is checked in
+ * the snapshot that is listed, which may be older than both. Selectors that require an absent value never use a set.
  */
 final class Indexes {
     private static final int MAX_INDEXES = 16;
-    /** Lists that scan for a field or label before it gets an index. */
+    /** The number of full scans for a field or label after which it is indexed. */
     private static final int SCANS_BEFORE_INDEX = 3;
-    /** Scanning fewer objects than this is no reason for an index. */
+    /** Scans of fewer objects than this neither use nor trigger an index. */
     private static final int SMALL_SCAN = 512;
-    /** Objects read by the writer in one go while it builds an index, some milliseconds' worth. */
+    /** The number of objects indexed per task on the writer thread, which takes a few milliseconds. */
     private static final int BUILD_SLICE = 4_096;
-    /** Values that are united for a condition that a label exists, at the most. */
+    /** The maximum number of label values whose sets are merged for an {@code exists} requirement. */
     private static final int MAX_UNION = 1_024;
-    /** Events that a reader makes up for; further behind, it scans. */
+    /** The maximum number of history events that a reader merges into an index result; beyond that it scans. */
     private static final int MAX_CATCH_UP = 4_096;
     private static final int MAX_WANTED = 256;
     /** How long a list waits for an index before it scans. */
@@ -54,12 +53,12 @@ final class Indexes {
     /** A field or a label key. */
     private record Key(boolean label, String name) {}
 
-    /** @param values of which objects need one; null for any */
+    /** @param values the values of which an object must have one; null for any value */
     private record Term(Key key, @Nullable Collection<String> values) {}
 
     private record Condition(ValueIndex index, Collection<String> values, long cardinality) {}
 
-    /** @param built completes when the index is ready, or will not be */
+    /** @param built completes when the index is ready or has been abandoned */
     private record Wanted(AtomicInteger scans, CompletableFuture<@Nullable Void> built) {}
 
     private final Indexer indexer;
@@ -67,15 +66,15 @@ final class Indexes {
     private final ConcurrentHashMap<Key, ValueIndex> ready = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Key, Wanted> wanted = new ConcurrentHashMap<>();
     private volatile OrdinalMap ordinals = new OrdinalMap();
-    /** The last event of which the sets are free: they have no object that it deleted. */
+    /** The sequence number up to which deleted objects have been removed from the index sets. */
     private volatile long settled = NOTHING_SETTLED;
-    /** The writer's: all indexes, those being built included. */
+    /** All indexes, including those being built. Writer thread only. */
     private final Map<Key, ValueIndex> all = new LinkedHashMap<>();
     private int generation;
 
     /**
-     * @param indexer reads objects
-     * @param writer runs tasks on the writer's thread
+     * @param indexer extracts labels and fields from objects
+     * @param writer runs tasks on the writer thread
      */
     Indexes(Indexer indexer, Executor writer) {
         this.indexer = indexer;
@@ -83,10 +82,10 @@ final class Indexes {
     }
 
     /**
-     * The objects of a state that a filter selects, unordered, or null when scanning is better.
+     * Returns the objects of a snapshot that match a filter, unordered, or null if the caller should scan instead.
      *
-     * @param target the state to list, of any version in the history
-     * @param scanSize how many objects a scan would look at
+     * @param target the snapshot to list, at any revision in the history
+     * @param scanSize the number of objects that a scan would examine
      */
     @Nullable
     List<CachedObject> select(CacheCore core, CacheState target, SelectionFilter filter, int scanSize) {
@@ -106,7 +105,7 @@ final class Indexes {
         for (IntIterator each = set.getIntIterator(); each.hasNext();) {
             CachedObject object = map.object(each.next());
             if (object != null) {
-                // The latest version is that of the target, unless it is newer. Looking it up takes many times as long.
+                // Use the indexed object unless it is newer than the target snapshot: a tree lookup is much slower.
                 select(current && object.resourceVersion() <= target.revision() ? object : find(target, object), filter,
                         selected);
             }
@@ -140,7 +139,7 @@ final class Indexes {
         }
     }
 
-    /** What indexes can say about a filter. */
+    /** Returns the requirements of a filter that an index can evaluate. */
     private List<Term> terms(SelectionFilter filter) {
         List<Term> terms = new ArrayList<>();
         for (FieldSelector.Requirement requirement : filter.fields()) {
@@ -162,7 +161,7 @@ final class Indexes {
         return terms;
     }
 
-    /** A set that has every selected object, or null when there is none that is small enough. */
+    /** Returns a superset of the matching objects, or null if no index yields at most {@code limit} candidates. */
     private @Nullable RoaringBitmap candidates(List<Term> terms, int limit) {
         List<Condition> conditions = new ArrayList<>();
         for (Term term : terms) {
@@ -196,7 +195,7 @@ final class Indexes {
         }
     }
 
-    /** Asks for the indexes that are missing. If there is none yet, waits for one that is being built. */
+    /** Requests the missing indexes. If no term has an index yet, waits for one that is being built. */
     private void request(CacheCore core, List<Term> terms) {
         boolean indexed = false;
         CompletableFuture<@Nullable Void> built = null;
@@ -233,12 +232,12 @@ final class Indexes {
         }
     }
 
-    /** Builds the whole index of a field before anybody asks for it: ten thousand nodes may come at once. Writer only. */
+    /** Builds the index of a field eagerly and in one step, because 10,000 kubelets may list at once. Writer only. */
     void prepare(CacheCore core, String field) {
         build(core, new Key(false, field), Integer.MAX_VALUE);
     }
 
-    /** Starts to build an index, with so many objects at a time; called on the writer. */
+    /** Starts building an index, {@code slice} objects at a time. Writer only. */
     private void build(CacheCore core, Key key, int slice) {
         if (all.containsKey(key) || all.size() >= MAX_INDEXES || !core.state().ready()) {
             forgetWanted(key);
@@ -251,7 +250,7 @@ final class Indexes {
         new Build(core, key, index, slice).run();
     }
 
-    /** Reads the next slice of the objects that were there when it began. */
+    /** Indexes the next slice of the snapshot that was current when the build started. */
     private final class Build implements Runnable {
         private final CacheCore core;
         private final Key key;
@@ -279,7 +278,7 @@ final class Indexes {
             for (int i = 0; i < slice && objects.hasNext(); i++) {
                 CachedObject object = objects.next();
                 String value = index.value(object);
-                // What has changed since the start has come in by its event.
+                // Objects changed since the build started were already indexed by their events.
                 if (value != null && (tree == begun || tree.get(object.namespace(), object.name()) == object)) {
                     index.add(value, ordinals.assign(object));
                 }
@@ -294,7 +293,7 @@ final class Indexes {
         }
     }
 
-    /** Adds the batch's new values. Writer only. */
+    /** Indexes the new values of a batch of events. Writer only. */
     void beforePublish(List<CacheEvent> events) {
         if (all.isEmpty()) {
             return;
@@ -314,7 +313,7 @@ final class Indexes {
         }
     }
 
-    /** Removes the old values of the batch that a state was published with. Writer only. */
+    /** Removes the old values of a batch of events after its snapshot was published. Writer only. */
     void afterPublish(List<CacheEvent> events, CacheState published) {
         if (!all.isEmpty()) {
             removeOldValues(events, published.tree());
@@ -345,7 +344,7 @@ final class Indexes {
         }
     }
 
-    /** Drops all indexes: the cache is filled anew. Writer only. */
+    /** Drops all indexes when the cache is reinitialized. Writer only. */
     void clear() {
         generation++;
         settled = NOTHING_SETTLED;
@@ -355,7 +354,7 @@ final class Indexes {
         ordinals = new OrdinalMap();
     }
 
-    /** How many indexes can be used. */
+    /** Returns the number of indexes that are ready for use. */
     int count() {
         return ready.size();
     }

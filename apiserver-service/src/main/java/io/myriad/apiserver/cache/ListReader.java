@@ -13,7 +13,7 @@ import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;
 import io.myriad.apiserver.storage.StoredKind;
 
-/** Serves list requests from a snapshot of the cache, or from the store where the cache does not reach. */
+/** Serves list requests from a snapshot of the cache, or from the store if the cache lacks the resource version. */
 final class ListReader {
     private static final Comparator<CachedObject> KEY_ORDER = (left, right) -> KeyOrder.compare(left.namespace(),
             left.name(), right.namespace(), right.name());
@@ -42,12 +42,12 @@ final class ListReader {
     }
 
     /**
-     * A page of a list.
+     * Returns one page of a list.
      *
-     * @param view the state to list, and the version to call it
-     * @param prefix what continue tokens leave out of keys: the namespace that was asked for, with a slash, or nothing
-     * @param start where to go on behind {@code prefix}, or empty
-     * @param limit the most objects, 0 for all
+     * @param view the snapshot to list and the resource version to report
+     * @param prefix the key prefix omitted from continue tokens: the requested namespace and a slash, or empty
+     * @param start the start key relative to {@code prefix}, or empty
+     * @param limit the maximum number of objects, 0 for all
      */
     ListResult page(WatchCache.View view, SelectionFilter filter, String prefix, String start, long limit) {
         CacheState state = view.state();
@@ -70,7 +70,9 @@ final class ListReader {
                 ContinueToken.after(view.revision(), last.substring(prefix.length())).encode(), remaining);
     }
 
-    /** Selected objects from a key on up to a position, at most {@code limit} unless it is 0. */
+    /**
+     * Returns the matching objects from key {@code from} up to position {@code end}; a {@code limit} of 0 means all.
+     */
     private List<CachedObject> select(CacheState state, SelectionFilter filter, String from, int end, long limit) {
         if (filter.isNothing()) {
             return List.of();
@@ -81,7 +83,7 @@ final class ListReader {
             boolean selected = only != null && filter.matches(only) && isFrom(only, from);
             return selected ? List.of(only) : List.of();
         }
-        // A token cannot lead out of the namespace.
+        // Clamp the start, so that a continue token cannot escape the namespace.
         int start = Math.clamp(state.tree().rank(from), Math.min(state.tree().rank(namespaceStart(filter)), end), end);
         if (filter.isWholeNamespace()) {
             int to = limit == 0 ? end : (int) Math.min(end, start + limit);
@@ -113,7 +115,7 @@ final class ListReader {
         return selected;
     }
 
-    /** Sorts what an index gave, which may have an object twice. */
+    /** Sorts and deduplicates the result of an index lookup. */
     private static List<CachedObject> inOrder(List<CachedObject> found, String from, long limit) {
         found.sort(KEY_ORDER);
         List<CachedObject> selected = new ArrayList<>(found.size());
@@ -131,9 +133,9 @@ final class ListReader {
     }
 
     /**
-     * A page of a list of a version that the cache does not have.
+     * Reads one page of a list from the store, for a resource version that the cache does not have.
      *
-     * @param revision the version, or 0 for the current one
+     * @param revision the revision to read, or 0 for the current one
      */
     ListResult fromStore(SelectionFilter filter, String prefix, String start, long limit, long revision)
             throws CompactedException {
@@ -168,7 +170,7 @@ final class ListReader {
                 ContinueToken.after(resourceVersion, last.substring(prefix.length())).encode(), remaining);
     }
 
-    /** Takes the selected ones up to the limit. Answers with the first one beyond it, or null. */
+    /** Adds matching objects to {@code items} up to the limit. Returns the first object beyond the limit, or null. */
     private static @Nullable CachedObject take(List<CachedObject> objects, SelectionFilter filter, long limit,
             List<CachedObject> items) {
         for (CachedObject object : objects) {

@@ -27,13 +27,13 @@ final class ObjectTree {
     static final int MAX_WIDTH = 128;
     /** Nodes narrower than this are merged with a neighbour. */
     private static final int MIN_WIDTH = 32;
-    /** The width of the nodes of a tree that is built at once, with room for some insertions. */
+    /** The node width of a bulk-loaded tree, which leaves room for some insertions. */
     private static final int BUILD_WIDTH = 112;
 
     static final ObjectTree EMPTY = new ObjectTree(new Leaf(new CachedObject[0]));
 
     private sealed interface Node {
-        /** The number of objects. */
+        /** Returns the number of objects in this subtree. */
         int size();
 
         /** The number of elements in the node's array. */
@@ -85,7 +85,7 @@ final class ObjectTree {
         this.root = root;
     }
 
-    /** The tree of objects that are in key order and all different. */
+    /** Bulk-loads a tree from distinct objects in key order. */
     static ObjectTree ofSorted(List<CachedObject> objects) {
         if (objects.isEmpty()) {
             return EMPTY;
@@ -111,7 +111,7 @@ final class ObjectTree {
         return root.size();
     }
 
-    /** The object of this name, or null. */
+    /** Returns the object with this namespace and name, or null. */
     @Nullable
     CachedObject get(String namespace, String name) {
         Node node = root;
@@ -123,13 +123,13 @@ final class ObjectTree {
         return at >= 0 ? objects[at] : null;
     }
 
-    /** The tree with this object, in the place of the one of the same name if there is one. */
+    /** Returns a tree with this object added, replacing any object with the same key. */
     ObjectTree with(CachedObject object) {
         Node[] parts = with(root, object);
         return new ObjectTree(parts.length == 1 ? parts[0] : Branch.of(parts));
     }
 
-    /** The tree without the object of this name; this one when there is none. */
+    /** Returns a tree without the named object; this tree if the object is absent. */
     ObjectTree without(String namespace, String name) {
         Node rest = without(root, namespace, name);
         while (rest instanceof Branch branch && branch.children.length == 1) {
@@ -138,7 +138,7 @@ final class ObjectTree {
         return rest == root ? this : new ObjectTree(rest);
     }
 
-    /** How many objects come before {@code text} in key order, which is a whole key or any other text. */
+    /** Returns the number of objects whose keys sort before {@code text}, which need not be a complete key. */
     int rank(String text) {
         int before = 0;
         Node node = root;
@@ -173,7 +173,7 @@ final class ObjectTree {
         return before + low;
     }
 
-    /** The objects from position {@code from} up to, not including, {@code to}: a view, in key order. */
+    /** Returns a view of the objects from position {@code from} (inclusive) to {@code to} (exclusive), in key order. */
     List<CachedObject> list(int from, int to) {
         Objects.checkFromToIndex(from, to, size());
         return new Range(this, from, to);
@@ -192,7 +192,7 @@ final class ObjectTree {
         return KeyOrder.compare(object.namespace(), object.name(), namespace, name);
     }
 
-    /** The index of the object of this name, or as {@link Arrays#binarySearch} where it would be. */
+    /** Returns the index of the named object, or its encoded insertion point as in {@link Arrays#binarySearch}. */
     private static int search(CachedObject[] objects, String namespace, String name) {
         int low = 0;
         int high = objects.length - 1;
@@ -210,7 +210,7 @@ final class ObjectTree {
         return -low - 1;
     }
 
-    /** The index of the only child that can have the object of this name. */
+    /** Returns the index of the child whose key range covers the named object. */
     private static int childOf(Branch branch, String namespace, String name) {
         int low = 0;
         int high = branch.children.length - 1;
@@ -225,7 +225,7 @@ final class ObjectTree {
         return low;
     }
 
-    /** The node with the object: one node, or two when it had to be split. */
+    /** Inserts the object into a copy of the node. Returns one node, or two after a split. */
     private static Node[] with(Node node, CachedObject object) {
         return switch (node) {
             case Leaf leaf -> {
@@ -248,7 +248,7 @@ final class ObjectTree {
                 Node child = branch.children[at];
                 Node[] parts = with(child, object);
                 Node[] children = replaced(branch.children, at, at + 1, parts);
-                // Adding up the sizes of all children would load each of them from memory.
+                // Update the size incrementally: summing the children would load each of them from memory.
                 yield parts.length == 1
                         ? new Node[]{new Branch(children, branch.size - child.size() + parts[0].size())}
                         : split(children, at == branch.children.length - 1);
@@ -256,7 +256,7 @@ final class ObjectTree {
         };
     }
 
-    /** Splits what is too wide; at the end where keys only grow, so that the left part stays full. */
+    /** Splits an overfull leaf. After an append it splits near the end, so that ascending keys leave full leaves. */
     private static Node[] split(CachedObject[] objects, boolean atEnd) {
         if (objects.length <= MAX_WIDTH) {
             return new Node[]{new Leaf(objects)};
@@ -304,7 +304,7 @@ final class ObjectTree {
         };
     }
 
-    /** The children with {@code child} at its place, merged with a neighbour when it has become narrow. */
+    /** Replaces the child at an index, merging it with a neighbour if it is underfull. */
     private static Node[] rejoined(Node[] children, int at, Node child) {
         if (child.width() >= MIN_WIDTH || children.length == 1) {
             return replaced(children, at, at + 1, child);
@@ -325,7 +325,7 @@ final class ObjectTree {
         return replaced(children, left, left + 2, joined);
     }
 
-    /** The leaf with the object at a position, and the position of its first one. */
+    /** Returns the leaf that contains a position, and stores the position of its first object in {@code start}. */
     private Leaf leafAt(int position, int[] start) {
         Node node = root;
         int before = 0;

@@ -17,7 +17,7 @@ import io.myriad.apiserver.storage.CachedObject;
 final class OrdinalMap {
     private static final int MIN_CAPACITY = 64;
 
-    /** Numbers plus one by hash of the name, 0 for none; linear probing, at most half full. */
+    /** Hash table of ordinal + 1 by object name, 0 for an empty slot; linear probing, at most half full. */
     private int[] table = new int[2 * MIN_CAPACITY];
     private volatile AtomicReferenceArray<CachedObject> objects = new AtomicReferenceArray<>(MIN_CAPACITY);
     private int[] free = new int[0];
@@ -29,20 +29,20 @@ final class OrdinalMap {
         return size;
     }
 
-    /** The object that has this number now, perhaps an older version of it; null when there is none. */
+    /** Returns the object that currently has this ordinal, possibly a stale version; null if the ordinal is free. */
     @Nullable
     CachedObject object(int ordinal) {
         AtomicReferenceArray<CachedObject> current = objects;
         return ordinal < current.length() ? current.getAcquire(ordinal) : null;
     }
 
-    /** The number of the object's name, or -1. */
+    /** Returns the ordinal for the object's name, or -1. */
     int find(CachedObject object) {
         int slot = slotOf(object);
         return table[slot] - 1;
     }
 
-    /** The number of the object's name, a new one where it has none; remembers this version. */
+    /** Returns the ordinal for the object's name, allocating one if needed, and stores this version of the object. */
     int assign(CachedObject object) {
         int slot = slotOf(object);
         int ordinal = table[slot] - 1;
@@ -61,7 +61,7 @@ final class OrdinalMap {
         return ordinal;
     }
 
-    /** Takes the name's number back. */
+    /** Frees the ordinal of the object for reuse. */
     void release(CachedObject object) {
         int slot = slotOf(object);
         int ordinal = table[slot] - 1;
@@ -77,7 +77,7 @@ final class OrdinalMap {
         closeGap(slot);
     }
 
-    /** Moves later entries of the probe sequence up, so that a search never ends too early. */
+    /** Backward-shift deletion: moves later entries of the probe sequence into the emptied slot. */
     private void closeGap(int emptied) {
         int mask = table.length - 1;
         int gap = emptied;

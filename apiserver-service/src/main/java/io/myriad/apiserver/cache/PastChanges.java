@@ -16,19 +16,16 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 
-/**
- * Reads what was written to a range of keys between two revisions, with a watch that starts in the past and is closed
- * when it has reached the present.
- */
+/** Reads the changes to a key range between two revisions, with a temporary watch that starts at the older one. */
 final class PastChanges implements KeyValueStore.Listener {
     private static final long PROGRESS_MILLIS = 20;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * What was read.
+     * The changes that were read.
      *
-     * @param changes in the order of revisions
-     * @param complete the revision up to which none is missing
+     * @param changes the changes in revision order
+     * @param complete the revision up to which {@code changes} is complete
      */
     record Read(List<Change> changes, long complete) {}
 
@@ -44,10 +41,10 @@ final class PastChanges implements KeyValueStore.Listener {
     }
 
     /**
-     * Reads the changes after a revision, up to another one or a little further.
+     * Reads the changes after revision {@code after}, up to at least revision {@code to}.
      *
-     * @param memory what the changes may take together with all others that wait
-     * @return null if they are compacted, take too much memory, or do not arrive in time
+     * @param memory the memory budget, shared with all other events buffered during initialization
+     * @return null if the changes are compacted, exceed the budget, or do not arrive in time
      */
     static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to, CacheMemory memory)
             throws InterruptedException {
@@ -66,7 +63,7 @@ final class PastChanges implements KeyValueStore.Listener {
         try {
             thread.execute(task);
         } catch (RejectedExecutionException closed) {
-            // The watch has been closed, and what it still brings is not needed.
+            // The watch is closed, so late events can be dropped.
         }
     }
 
@@ -76,7 +73,7 @@ final class PastChanges implements KeyValueStore.Listener {
             try {
                 return end.get(PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException notYet) {
-                // etcd ignores the request while the watch is still in the past, so it is repeated.
+                // etcd ignores progress requests until the watcher is synced, so repeat the request.
                 watch.requestProgress();
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException(impossible);
@@ -85,7 +82,7 @@ final class PastChanges implements KeyValueStore.Listener {
         return null;
     }
 
-    /** Ends the reading if it has not ended yet: nothing is counted any more. */
+    /** Stops collecting changes and returns the number of bytes charged to the memory budget. */
     private synchronized long taken() {
         end.complete(null);
         return bytes;
@@ -119,7 +116,7 @@ final class PastChanges implements KeyValueStore.Listener {
 
     @Override
     public void resumed() {
-        // The store may have another history now.
+        // Give up: the store may have been restored from a backup while disconnected.
         end.complete(null);
     }
 

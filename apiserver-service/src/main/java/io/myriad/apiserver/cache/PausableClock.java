@@ -2,9 +2,9 @@ package io.myriad.apiserver.cache;
 
 import java.util.function.LongSupplier;
 
-/** Nanoseconds that do not pass while it is paused. One thread pauses and resumes it; any may read it. */
+/** A nanosecond clock that can be paused. One thread pauses and resumes it; any thread may read it. */
 final class PausableClock implements LongSupplier {
-    /** @param nanos the time itself while paused, otherwise how far it is behind the source */
+    /** @param nanos the frozen time while paused, otherwise the offset from the source clock */
     private record State(boolean paused, long nanos) {}
 
     private final LongSupplier source;

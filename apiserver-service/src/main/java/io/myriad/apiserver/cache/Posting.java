@@ -21,7 +21,7 @@ final class Posting {
         this.many = many;
     }
 
-    /** The numbers in a bitmap, which nobody changes any more. */
+    /** Creates a posting list from a bitmap, which must not be modified afterwards. */
     static Posting of(RoaringBitmap ordinals) {
         if (ordinals.getCardinality() <= MAX_FEW) {
             return new Posting(ordinals.toArray(), null);
@@ -70,7 +70,7 @@ final class Posting {
         return new Posting(copy, null);
     }
 
-    /** Adds the numbers to a set. */
+    /** Adds the ordinals of this list to a bitmap. */
     void addTo(RoaringBitmap set) {
         if (many != null) {
             set.or(many);

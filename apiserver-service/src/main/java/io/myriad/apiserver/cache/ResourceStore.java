@@ -26,10 +26,10 @@ import io.myriad.apiserver.storage.StoredKind;
  */
 final class ResourceStore {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceStore.class);
-    /** Namespaces whose text is shared by all their objects; with more, the sharing starts again. */
+    /** The maximum number of interned namespace strings; the table is cleared when it is full. */
     private static final int MAX_SHARED_NAMESPACES = 1 << 16;
 
-    /** A part of a list, read from the store. */
+    /** One page of a list read from the store. */
     record Page(List<CachedObject> objects, long revision, String next, long count) {}
 
     private final KeyValueStore store;
@@ -67,7 +67,7 @@ final class ResourceStore {
         return item == null ? null : object(namespace, name, item.value(), item.revision());
     }
 
-    /** Stores a new object; null when there is one. */
+    /** Creates an object. Returns null if it already exists. */
     @Nullable
     CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
         if (!isPlace(namespace, name)) {
@@ -78,7 +78,7 @@ final class ResourceStore {
         return revision == 0 ? null : written(namespace, name, stored, revision);
     }
 
-    /** Replaces a version of an object; null when it is not the current one. */
+    /** Updates an object. Returns null if {@code expected} is not its current version. */
     @Nullable
     CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
         byte[] value = envelope(stored);
@@ -87,14 +87,14 @@ final class ResourceStore {
         return revision == 0 ? null : written(expected.namespace(), expected.name(), stored, revision);
     }
 
-    /** Whether a version of an object was made of these bytes. */
+    /** Whether this version of an object is stored as exactly these bytes, so that an update would be a no-op. */
     boolean isStored(CachedObject version, byte[] stored) {
         return version.bytes().length > stored.length
                 && Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), version.bytes())
                 && !store.isOutdated(kind.key(version.namespace(), version.name()));
     }
 
-    /** Removes a version of an object; null when it is not the current one. */
+    /** Deletes an object. Returns null if {@code expected} is not its current version. */
     @Nullable
     CachedObject remove(CachedObject expected) {
         long revision = metrics.request("delete", () -> store.remove(
@@ -102,7 +102,7 @@ final class ResourceStore {
         return revision == 0 ? null : written(expected.namespace(), expected.name(), expected.bytes(), revision);
     }
 
-    /** Removes what is in the place of an object and is none. */
+    /** Deletes the value at an object's key if it is corrupt. */
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun) {
         if (!isPlace(namespace, name)) {
             return KeyValueStore.Removal.MISSING;
@@ -115,7 +115,7 @@ final class ResourceStore {
         return new CachedObject(namespace, name, indexer.withResourceVersion(bytes, revision), revision);
     }
 
-    /** Whether the names make a key from which the same names are read again. */
+    /** Whether the namespace and name survive a round trip through their storage key. */
     private boolean isPlace(String namespace, String name) {
         return new StoredKind.Place(namespace, name).equals(kind.place(kind.key(namespace, name)));
     }
@@ -128,12 +128,12 @@ final class ResourceStore {
     }
 
     /**
-     * Reads a part of a list.
+     * Reads one page of a list.
      *
      * @param start the first key
-     * @param end the first key behind the list
+     * @param end the end of the range, exclusive
      * @param revision the revision to read, or 0 for the current one
-     * @param limit the most keys to read
+     * @param limit the maximum number of keys
      */
     Page page(String start, String end, long revision, int limit) throws CompactedException {
         KeyValueStore.Page page = range(start, end, revision, limit);
@@ -166,17 +166,17 @@ final class ResourceStore {
         return page;
     }
 
-    /** The store's revisions now. */
+    /** Returns the store's current and compacted revisions. */
     KeyValueStore.Revisions revisions() {
         return metrics.request("getCurrentRevision", store::revisions);
     }
 
-    /** What was written to these objects between two revisions; see {@link PastChanges#read}. */
+    /** Returns the changes to this resource between two revisions; see {@link PastChanges#read}. */
     PastChanges.@Nullable Read changes(long after, long to, CacheMemory memory) throws InterruptedException {
         return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, memory);
     }
 
-    /** The served object of a stored value, or null when it is no object of this kind. */
+    /** Converts a stored value to a cached object. Returns null if it cannot be decoded as this kind. */
     @Nullable
     CachedObject object(String namespace, String name, byte[] value, long revision) {
         try {

@@ -46,18 +46,18 @@ final class SelectionFilter {
         this.labels = selection.labels().requirements();
     }
 
-    /** The only namespace with selected objects, or empty for all. */
+    /** Returns the namespace that the selection is restricted to, or empty for all namespaces. */
     String namespace() {
         return namespace;
     }
 
-    /** The only name of selected objects, or null for any. */
+    /** Returns the name that the selection is restricted to, or null. */
     @Nullable
     String name() {
         return name;
     }
 
-    /** Whether it names the only object that can be selected. */
+    /** Whether the selection identifies a single object by namespace and name. */
     boolean isSingle(StoredKind kind) {
         return name != null && (!namespace.isEmpty() || !kind.namespaced());
     }
@@ -70,7 +70,7 @@ final class SelectionFilter {
         return name == null && fields.isEmpty() && labels.isEmpty() && !nothing;
     }
 
-    /** What fields must or must not be, but for a demanded name and namespace. */
+    /** Returns the field requirements, except for exact matches on name and namespace. */
     List<FieldSelector.Requirement> fields() {
         return fields;
     }
@@ -79,7 +79,7 @@ final class SelectionFilter {
         return labels;
     }
 
-    /** The value that a field must have, or null when none is demanded. */
+    /** Returns the value that the selector requires a field to equal, or null. */
     @Nullable
     String requiredValue(String field) {
         for (FieldSelector.Requirement requirement : fields) {
@@ -90,7 +90,6 @@ final class SelectionFilter {
         return null;
     }
 
-    /** Whether the object is selected. */
     boolean matches(CachedObject object) {
         if (nothing || !namespace.isEmpty() && !namespace.equals(object.namespace())
                 || name != null && !name.equals(object.name())) {

@@ -43,9 +43,9 @@ import io.myriad.apiserver.storage.StoredKind;
  * and its own {@link Feed}. Thread-safe.
  */
 public final class Storages implements AutoCloseable {
-    /** The selectable field by whose values watches are woken: kubelets watch the pods of one node. */
+    /** The field by which watches are indexed (upstream's trigger index): each kubelet watches the pods of one node. */
     private static final String WATCH_FIELD = "spec.nodeName";
-    /** Before the first compaction, as caches begin with what it would remove, and after one that has failed. */
+    /** The delay after a failed compaction, and before the first one, so that caches can load their history first. */
     private static final Duration COMPACTION_PAUSE = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(Storages.class);
 
@@ -59,21 +59,21 @@ public final class Storages implements AutoCloseable {
     private final MeterRegistry metrics;
     private final CacheLimits limits;
     private final CacheMemory memory;
-    /** Changes do not age while the server waits for its caches: its clients cannot come back for them yet. */
+    /** Paused while the caches warm up, so that events do not expire before clients can resume their watches. */
     private final PausableClock historyClock = new PausableClock(System::nanoTime);
     private final Map<String, WatchCache> byPrefix = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors
             .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("compact-", 0).factory());
 
     /**
-     * The storages over one store, which is watched from {@link #start()} on.
+     * Creates the storage layer. The stores are not watched until {@link #start()}.
      *
      * @param schema the built-in types
-     * @param keys where objects lie
+     * @param keys the key layout
      * @param store the main store
-     * @param overrides stores of single resources by {@code resource} or {@code resource.group}; usually none
+     * @param overrides per-resource stores, by {@code resource} or {@code resource.group}; usually empty
      * @param selectableFields the selectable fields of a kind and their paths, without name and namespace
-     * @param metrics where the caches count
+     * @param metrics the registry for cache metrics
      */
     public Storages(Schema schema, StorageKeys keys, KeyValueStore store, Map<String, KeyValueStore> overrides,
             Function<GroupVersionKind, Map<String, List<String>>> selectableFields, MeterRegistry metrics) {
@@ -98,7 +98,7 @@ public final class Storages implements AutoCloseable {
                         override -> new Feed(override.getValue(), keys.root(), memory)));
     }
 
-    /** Starts to watch the stores. Until then everything waits that needs them. */
+    /** Starts watching the stores. Requests that need a cache wait until then. */
     public void start() {
         mainFeed.start();
         overrides.values().forEach(Feed::start);
@@ -120,7 +120,7 @@ public final class Storages implements AutoCloseable {
                 first -> open(resource.name(), kind, type == null ? resource.type() : type));
     }
 
-    /** How a built-in resource's objects are stored: the version and form of the bytes that its storage takes and gives. */
+    /** Returns the storage version and encoding of a built-in resource. */
     public StoredKind storedKind(Resource resource) {
         return keys.builtin(resource);
     }
@@ -170,17 +170,17 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * Fills the caches of all built-in resources but events, and waits for those of the main store. What is missing when it
-     * returns is filled in the background.
+     * Initializes the caches of all built-in resources except events, and waits for those of the main store. Caches
+     * that are not ready when this method returns continue in the background.
      *
-     * @param patience how long to wait at a time
-     * @param affordable whether to wait once more; it is asked only if the caches have made progress meanwhile
+     * @param patience the length of each wait
+     * @param affordable whether to wait again; only consulted if the caches made progress during the last wait
      */
     public void warm(Duration patience, BooleanSupplier affordable) {
         warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), patience, affordable);
     }
 
-    /** The same for one resource, waiting once. */
+    /** Initializes the cache of one resource and waits for it up to the timeout. */
     public void warm(Resource resource, Duration patience) {
         warm(List.of(cache(resource)), patience, () -> false);
     }
@@ -226,9 +226,9 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * Compacts the main store's history regularly, taking turns with the other API servers; never with an interval of 0.
+     * Compacts the main store periodically, coordinated with the other API servers. An interval of 0 disables it.
      *
-     * @param turns as {@link Compactor#turn}
+     * @param turns runs one compaction attempt, see {@link Compactor#turn}
      */
     public void compactEvery(Duration interval, Supplier<Compactor.Turn> turns) {
         if (interval.isPositive()) {

@@ -4,30 +4,29 @@ import java.util.Arrays;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The watches on objects that have one thing in common, such as the node of a pod, with the numbers of the latest
- * events about such objects. An event wakes only the cursors of its topics, and a cursor finds its next event here
- * instead of skipping all others, so ten thousand watches on the pods of one node each cost nothing while pods of
- * other nodes change.
+ * The watches that select the same value, such as one node name, with the sequence numbers of recent matching events.
+ * An event wakes only the cursors of its topics, and a cursor finds its next event here instead of skipping all others,
+ * so 10,000 per-node pod watches cost nothing while pods of other nodes change.
  *
  * <p>The log is short. A cursor that has fallen behind it, or is older than the topic, searches the history by
- * {@link Fingerprint} until the log covers its position. Only the writer appends; each log is immutable and published before the snapshot whose
- * events it refers to.
+ * {@link Fingerprint} until the log covers its position. Only the writer appends; each log is immutable and published
+ * before the snapshot whose events it refers to.
  */
 final class Topic {
-    /** How many events a topic remembers. */
+    /** The maximum number of events in the log of a topic. */
     static final int LOG_LENGTH = 64;
 
-    /** What the objects of a topic have in common. */
+    /** The attribute by which a topic selects objects. */
     enum Aspect {
         NAMESPACE, NAME, OBJECT, FIELD
     }
 
-    /** Names a topic: an aspect and its value, which is {@code namespace/name} for one object. */
+    /** Identifies a topic by attribute and value. The value is {@code namespace/name} for a single object. */
     record Key(Aspect aspect, String value) {}
 
     /**
-     * @param coveredFrom the first event number from which on every event of the topic is in {@code sequences}
-     * @param sequences event numbers, ascending
+     * @param coveredFrom the sequence number from which {@code sequences} contains every event of the topic
+     * @param sequences event sequence numbers, ascending
      */
     private record Log(long coveredFrom, long[] sequences) {}
 
@@ -36,7 +35,7 @@ final class Topic {
     private final Key key;
     private final CopyOnWriteArrayList<CacheCursor> cursors = new CopyOnWriteArrayList<>();
     private volatile Log log = new Log(Long.MAX_VALUE, NONE);
-    /** Events of the batch that the writer is at. */
+    /** The sequence numbers of the current, unpublished batch. Writer only. */
     private long[] batch = NONE;
     private int batchSize;
 
@@ -52,12 +51,12 @@ final class Topic {
         return cursors;
     }
 
-    /** Says that every event from this number on will be appended. */
+    /** Resets the log, which is complete from this sequence number on. */
     void coverFrom(long sequence) {
         log = new Log(sequence, NONE);
     }
 
-    /** Adds an event of the current batch. Answers whether it is the batch's first one. */
+    /** Adds an event to the current batch. Returns whether it is the first one in the batch. */
     boolean append(long sequence) {
         if (batchSize > 0 && batch[batchSize - 1] == sequence) {
             return false;
@@ -95,9 +94,10 @@ final class Topic {
     }
 
     /**
-     * The number of the next event that a cursor must look at; beyond the last published event when there is none.
+     * Returns the sequence number of the next event for a cursor to examine; past the last published event if there is
+     * none.
      *
-     * @param position the last event that the cursor has looked at
+     * @param position the sequence number of the last event that the cursor examined
      */
     long next(long position) {
         Log current = log;

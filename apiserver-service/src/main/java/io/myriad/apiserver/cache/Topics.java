@@ -36,15 +36,15 @@ final class Topics {
     private final List<Topic> touched = new ArrayList<>();
 
     /**
-     * @param indexer reads the field
-     * @param field the selectable field by whose values watches subscribe, or null
+     * @param indexer extracts the field from objects
+     * @param field the selectable field by which watches are indexed, or null
      */
     Topics(Indexer indexer, @Nullable String field) {
         this.indexer = indexer;
         this.field = field;
     }
 
-    /** The topic for a selection, or null for everything. */
+    /** Returns the narrowest topic for a selection, or null if the watch needs all events. */
     Topic.@Nullable Key keyFor(SelectionFilter filter) {
         String value = field == null ? null : filter.requiredValue(field);
         if (value != null) {
@@ -59,7 +59,7 @@ final class Topics {
         return filter.namespace().isEmpty() ? null : new Topic.Key(Topic.Aspect.NAMESPACE, filter.namespace());
     }
 
-    /** What the {@link Fingerprint} of every event for a selection contains. */
+    /** Returns the {@link Fingerprint} bits that every event matching a selection contains. */
     long fingerprintOf(SelectionFilter filter) {
         String value = field == null ? null : filter.requiredValue(field);
         String name = filter.name();
@@ -68,7 +68,7 @@ final class Topics {
                 | (filter.namespace().isEmpty() ? Fingerprint.NONE : Fingerprint.of(filter.namespace()));
     }
 
-    /** Adds a watch. Answers with its topic, or null when it watches everything. */
+    /** Subscribes a watch. Returns its topic, or null if it receives all events. */
     @Nullable
     Topic subscribe(CacheCursor cursor, Topic.@Nullable Key key) {
         if (key == null) {
@@ -86,7 +86,6 @@ final class Topics {
         });
     }
 
-    /** Removes a watch. */
     void unsubscribe(CacheCursor cursor, @Nullable Topic topic) {
         if (topic == null) {
             unselective.remove(cursor);
@@ -98,7 +97,7 @@ final class Topics {
         }
     }
 
-    /** Topics, with and without watches. */
+    /** Returns the number of topics, including those without watches. */
     int size() {
         return registry.size();
     }
@@ -117,7 +116,7 @@ final class Topics {
         }
     }
 
-    /** Prepares for a batch whose first event gets this number. Writer only. */
+    /** Starts a batch whose first event has this sequence number. Writer only. */
     void begin(long nextSequence) {
         Topic topic;
         while ((topic = news.poll()) != null) {
@@ -141,7 +140,7 @@ final class Topics {
         }
     }
 
-    /** Notes an event for its topics, and returns its {@link Fingerprint}. Writer only. */
+    /** Appends an event to its topics and returns its {@link Fingerprint}. Writer only. */
     long append(CacheEvent event) {
         CachedObject object = event.object();
         if (!byNamespace.isEmpty()) {
@@ -185,7 +184,7 @@ final class Topics {
         touched.clear();
     }
 
-    /** Wakes the watches that the batch concerns; after the state is published. Writer only. */
+    /** Notifies the watches that the batch may affect, after the snapshot is published. Writer only. */
     void wake(long nextSequence) {
         for (int i = 0; i < touched.size(); i++) {
             wake(touched.get(i).cursors());
@@ -199,7 +198,7 @@ final class Topics {
         }
     }
 
-    /** Wakes all watches: the cache has been filled again, or is closed. */
+    /** Notifies all watches after the cache was reinitialized or closed. */
     void wakeAll() {
         wake(unselective);
         registry.values().forEach(topic -> wake(topic.cursors()));

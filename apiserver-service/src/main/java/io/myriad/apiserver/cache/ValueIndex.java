@@ -21,11 +21,7 @@ final class ValueIndex {
     /** The sets while they are being built; null afterwards. */
     private @Nullable Map<String, RoaringBitmap> building = new HashMap<>();
 
-    /**
-     * An empty index, being built.
-     *
-     * @param valueOf reads the value, or null where an object has none
-     */
+    /** @param valueOf extracts the indexed value from an object; returns null if the object has none */
     ValueIndex(Function<CachedObject, @Nullable String> valueOf) {
         this.valueOf = valueOf;
     }
@@ -74,7 +70,7 @@ final class ValueIndex {
         }
     }
 
-    /** How many objects have one of the values, counted in each. */
+    /** Returns the total size of the posting lists of these values. */
     long cardinality(Collection<String> values) {
         long total = 0;
         for (String value : values) {
@@ -83,7 +79,7 @@ final class ValueIndex {
         return total;
     }
 
-    /** The objects that have one of the values. */
+    /** Returns the ordinals of the objects that have one of the values. */
     RoaringBitmap objects(Collection<String> values) {
         RoaringBitmap set = new RoaringBitmap();
         for (String value : values) {
@@ -92,7 +88,7 @@ final class ValueIndex {
         return set;
     }
 
-    /** All values there are. */
+    /** Returns all indexed values. */
     Collection<String> values() {
         return postings.keySet();
     }

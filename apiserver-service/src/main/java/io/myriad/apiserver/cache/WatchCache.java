@@ -38,13 +38,13 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private static final long RELOAD_MIN_MILLIS = 50;
     private static final long RELOAD_MAX_MILLIS = 5_000;
     private static final int RETRY_AFTER_SECONDS = 1;
-    /** How often a read looks again when the cache is filled anew while it waits. */
+    /** The maximum number of attempts of a read that is interrupted by a reinitialization or a compaction. */
     private static final int MAX_READ_ATTEMPTS = 4;
 
     /**
-     * A state together with the version that it is answered as.
+     * A snapshot with the resource version to report for it.
      *
-     * @param revision at least the state's: nothing of this resource was written between
+     * @param revision at least the snapshot's revision; this resource did not change between the two
      */
     record View(CacheState state, long revision) {}
 
@@ -61,16 +61,16 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile CompletableFuture<Void> filled = new CompletableFuture<>();
     private volatile @Nullable StatusException lastFailure;
-    /** Whether a write has waited for the cache in vain. */
+    /** Whether a write has already timed out waiting for the cache to initialize. */
     private volatile boolean slowToFill;
     private volatile boolean closed;
 
     /**
-     * An empty cache; {@link #start} fills it, or its first use.
+     * Creates an empty cache, which is initialized by {@link #start} or on first use.
      *
-     * @param groupResource as errors name it: {@code deployments.apps}
-     * @param watchField the selectable field by whose values watches are woken, or null
-     * @param filling when and how far back it is filled
+     * @param groupResource the name used in errors, such as {@code deployments.apps}
+     * @param watchField the selectable field by which watches are indexed, or null
+     * @param filling when the cache is initialized and how much history it loads
      */
     WatchCache(String groupResource, ResourceStore store, Feed feed, @Nullable String watchField, Filling filling,
             CacheLimits limits, LongSupplier nanoTime) {
@@ -94,7 +94,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return core;
     }
 
-    /** Begins to fill the cache in the background. Completes when it is filled. */
+    /** Starts initializing the cache in the background. The future completes when the cache is ready. */
     CompletableFuture<Void> start() {
         if (!closed && started.compareAndSet(false, true)) {
             feed.add(this);
@@ -103,17 +103,17 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return filled;
     }
 
-    /** A number that grows while the cache is getting closer to being filled. */
+    /** Returns a counter that increases while initialization makes progress. */
     int progress() {
         return loader.progress();
     }
 
-    /** Whether only lists and watches fill the cache at once. */
+    /** Whether initialization is deferred unless a list or watch needs the cache. */
     boolean isDeferred() {
         return filling.deferral().isPositive();
     }
 
-    /** Begins to fill the cache because of a single object, at once or later. */
+    /** Triggers initialization, immediately or deferred, on behalf of a request for a single object. */
     private void startForOne() {
         if (!isDeferred()) {
             start();
@@ -175,7 +175,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     private boolean tryFill() throws CompactedException, InterruptedException, ExecutionException {
         boolean live = onWriter(() -> {
-            // Changes may have been lost since it was: then none are held back until it is live again.
+            // The store watch may have lost events since it was live. No events are buffered until it is live again.
             if (!feed.live().isDone()) {
                 return false;
             }
@@ -185,7 +185,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         if (!live) {
             return false;
         }
-        // After lost events the store may have another history, in which no watch can go on.
+        // Load past events only on the first initialization: after lost events the store's history may have diverged.
         CacheLoader.Loaded loaded = core.state().epoch() == 0
                 ? loader.loadWithPast(Math.min(filling.pastRevisions(), limits.historyMax()), feed.memory())
                 : loader.load(core.state().tree());
@@ -211,15 +211,15 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return done.get();
     }
 
-    /** Whether the cache is filled and in step with the store's changes. */
+    /** Whether the cache is initialized and receiving store events. */
     boolean isReady() {
         return core.state().ready();
     }
 
-    /** Waits until the cache is filled; throws 429 or 503 when that takes too long. */
+    /** Waits until the cache is initialized; throws 429 or 503 on timeout. */
     private void awaitFilled() {
         if (!feed.live().isDone()) {
-            feed.currentRevision(); // a store that is known to be away is not waited for
+            feed.currentRevision(); // fails fast if the store is known to be unavailable
         }
         try {
             start().get(limits.initializationMillis(), TimeUnit.MILLISECONDS);
@@ -234,7 +234,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         }
     }
 
-    /** The newest state there is. */
+    /** Returns the latest snapshot without contacting the store. */
     View any() {
         for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
             long head = feed.head();
@@ -247,7 +247,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         throw StorageStatus.notReady(groupResource, RETRY_AFTER_SECONDS);
     }
 
-    /** A state that is at least as new as {@code revision}; throws 504 when that is not reached in time. */
+    /** Returns a snapshot at least as new as {@code revision}; throws 504 if the cache does not reach it in time. */
     View atLeast(long revision) {
         View view = any();
         if (view.revision() >= revision) {
@@ -263,7 +263,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return view;
     }
 
-    /** A state that has every write that was answered before this call. */
+    /** Returns a snapshot that includes every write completed before this call (a consistent read). */
     View consistent() {
         if (!core.state().ready()) {
             awaitFilled();
@@ -319,7 +319,9 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return lists.page(forVersion(query.resourceVersion()), filter, prefix, "", any ? 0 : query.limit());
     }
 
-    /** A list of exactly one version: from the history, or, when it does not reach back so far, from the store. */
+    /**
+     * Lists at an exact resource version: from the event history if it covers that version, otherwise from the store.
+     */
     private ListResult exact(SelectionFilter filter, String prefix, String start, long limit, long revision) {
         View latest = atLeast(revision);
         if (revision < feed.compactedRevision()) {
@@ -342,7 +344,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         }
     }
 
-    /** A large page is read in parts; when their revision is compacted meanwhile, they are read anew at a newer one. */
+    /** Lists from the store. A large page takes several range requests, and restarts if their revision is compacted. */
     private ListResult currentFromStore(SelectionFilter filter, String prefix, long limit) {
         for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
             try {
@@ -405,9 +407,9 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     }
 
     /**
-     * Fills the cache before the first write, so that watches from the write's version on find it in the history. A cache
-     * that is filled later reads the history from the store. If it takes long, writes go on without it: a leader that cannot
-     * renew its Lease meanwhile would give up.
+     * Initializes the cache before the first write, so that a watch from the write's resource version finds it in the
+     * history. A cache that is initialized later loads the history from the store. If initialization is slow, writes
+     * proceed without it; otherwise leaders could fail to renew their Leases.
      */
     private void beforeWrite() {
         if (!core.state().ready()) {
@@ -461,7 +463,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         return store.remove(expected);
     }
 
-    /** Works without the cache, which such a value may keep from being filled. */
+    /** Bypasses the cache, because a corrupt value may prevent it from initializing. */
     @Override
     public KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun) {
         return store.removeUnreadable(namespace, name, dryRun);
@@ -480,11 +482,11 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
                 : tree.rank(StoredKind.end(namespace + "/")) - tree.rank(namespace + "/");
     }
 
-    /** Stops: watches end, requests are refused. */
+    /** Terminates all watches and rejects further requests. */
     @Override
     public void close() {
         closed = true;
-        filled.complete(null); // nothing will fill it: whoever waits for that is told so at once
+        filled.complete(null); // releases requests that are waiting for initialization
         metrics.close();
         feed.remove(this);
         feed.writer().execute(core::close);

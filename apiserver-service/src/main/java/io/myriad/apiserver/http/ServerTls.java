@@ -30,7 +30,7 @@ public final class ServerTls {
             "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
-    /** Of the store that Netty keeps keys in, in memory only; the usual type takes longer to encrypt them than a handshake. */
+    /** The type of Netty's in-memory key store. The default type takes longer to encrypt a key than a TLS handshake. */
     private static final String KEY_STORE_TYPE = "JKS";
 
     private ServerTls() {}

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.StatusException;
 
 /**
- * A store of some resources that may be away while the others are served. After a call that got no answer, calls fail at
- * once, but for one a second that looks whether the store is back. Otherwise requests for its resources would wait for it
- * in the places of all others. Thread-safe.
+ * A circuit breaker for a per-resource store that may be unavailable while other resources are still served. After a
+ * call gets no response, calls fail fast, except for one probe per second. Otherwise requests for its resources would
+ * occupy the concurrency limit shared by all requests. Thread-safe.
  */
 public final class CircuitBreaker implements KeyValueStore {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -18,23 +18,24 @@ import io.myriad.store.api.TxnResponse;
 import io.myriad.store.api.mvcc.KeyValue;
 
 /**
- * Compacts the history of the store once per interval, one API server at a time. The store says when: {@link #TIME_KEY} has
- * the time of the last turn, and so was written at the revision that can go one interval later. Servers that are restarted more
- * often than that compact all the same.
+ * Compacts the history of the store once per interval, one API server at a time. The schedule is kept in the store:
+ * {@link #TIME_KEY} holds the time of the last round, and its mod revision is the revision to compact one interval
+ * later. Compaction therefore also happens if servers restart more often than the interval.
  *
- * <p>As kube-apiserver does, each turn writes the compacted revision to {@link RevisionQuery#COMPACTION_KEY}, so that both
- * kinds of servers can take turns. After a turn of a server that writes no time, the interval begins anew.
+ * <p>Like kube-apiserver, each round writes the compacted revision to {@link RevisionQuery#COMPACTION_KEY}, so that
+ * both kinds of servers can share a store. After a round by a server that does not write the time, the interval
+ * restarts.
  */
 public final class Compactor {
-    /** Its value is in milliseconds since 1970. */
+    /** The key that holds the time of the last compaction round, in milliseconds since the epoch. */
     private static final ByteString TIME_KEY = ByteString.copyFromUtf8("compact_time_key");
     private static final ByteString REVISION_KEY = ByteString.copyFromUtf8(RevisionQuery.COMPACTION_KEY);
 
     /**
-     * What a turn has found or done.
+     * The result of a compaction round.
      *
-     * @param compactedRevision up to where this or another server has compacted; 0 when none has
-     * @param untilNext when the next turn is due
+     * @param compactedRevision the revision compacted by this or another server; 0 if there was no compaction yet
+     * @param untilNext the delay until the next round
      */
     public record Turn(long compactedRevision, Duration untilNext) {}
 
@@ -51,9 +52,9 @@ public final class Compactor {
     }
 
     /**
-     * Compacts if it is due. May be called at any time.
+     * Compacts the store if a compaction is due. May be called at any time.
      *
-     * @throws io.myriad.api.StatusException when the store does not answer
+     * @throws io.myriad.api.StatusException if the store does not respond
      */
     public Turn turn() {
         try {
@@ -72,7 +73,7 @@ public final class Compactor {
         long now = clock.millis();
         long last = RevisionQuery.number(time.getValue());
         Duration waited = Duration.ofMillis(now - last);
-        // A time far ahead is from a clock that was set back.
+        // Ignore a timestamp far in the future: the clock has been set back.
         boolean timed = last > 0 && time.getModRevision() >= revision.getModRevision()
                 && waited.plus(interval).isPositive();
         if (timed && waited.compareTo(interval) < 0) {
@@ -96,7 +97,7 @@ public final class Compactor {
         return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
     }
 
-    /** Without value and revision if there is no such key. */
+    /** Returns the key-value in the response, or an empty one if the key does not exist. */
     private static KeyValue found(RangeResponse response) {
         return response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
     }

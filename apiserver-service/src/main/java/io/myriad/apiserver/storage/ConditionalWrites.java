@@ -34,7 +34,7 @@ final class ConditionalWrites {
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
 
-    /** @param timeoutMillis how long a write may take, with all tries */
+    /** @param timeoutMillis the timeout for a write, including retries */
     ConditionalWrites(KVGrpc.KVFutureStub store, StoreLeader leader, long timeoutMillis) {
         this.leader = leader;
         this.store = store;
@@ -42,10 +42,10 @@ final class ConditionalWrites {
     }
 
     /**
-     * Writes if {@code expectedRevision} wrote the key last, or if there is no such key where that is 0.
+     * Writes if the key's mod revision equals {@code expectedRevision}; 0 requires that the key does not exist.
      *
-     * @return the write's revision, or 0 when the condition does not hold
-     * @throws StatusRuntimeException when the store refuses or does not answer
+     * @return the revision of the write, or 0 if the comparison failed
+     * @throws StatusRuntimeException if the store rejects the request or does not respond
      */
     long write(String key, long expectedRevision, RequestOp operation) {
         TxnRequest transaction = TxnRequest.newBuilder()
@@ -77,19 +77,21 @@ final class ConditionalWrites {
         }
     }
 
-    /** The condition that a revision wrote the key last; with 0, that there is no such key. */
+    /** Returns a comparison of the key's mod revision; 0 requires that the key does not exist. */
     static Compare lastWrittenAt(ByteString key, long revision) {
         return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
                 .setResult(Compare.CompareResult.EQUAL).setModRevision(revision).build();
     }
 
-    /** Whether another member may answer. One that stops ends its calls in the one way or the other. */
+    /**
+     * Whether the member was lost, so that a retry may succeed. A stopping member may also fail calls with CANCELLED.
+     */
     private static boolean isLoss(StatusRuntimeException failure) {
         return EtcdErrors.isRetryable(failure)
                 || failure.getStatus().getCode() == Code.CANCELLED && !Thread.currentThread().isInterrupted();
     }
 
-    /** Sends it to one member; UNAVAILABLE when that one is lost before it answers. */
+    /** Sends the transaction to one member. Fails with UNAVAILABLE if that member is lost before it responds. */
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
         SentCall call = new SentCall(deadlineNanos, leader.id());
         ListenableFuture<TxnResponse> answer = store.withOption(SentCall.OPTION, call).txn(transaction);
@@ -115,8 +117,8 @@ final class ConditionalWrites {
     }
 
     /**
-     * Gives up writes whose time is over, and those whose member is lost. To be called a few times a second: a timer for each
-     * write wakes a thread each time, which takes longer than the write.
+     * Cancels writes that have timed out or whose member is unresponsive. Call it a few times per second: a timer per
+     * write would wake a thread each time, which costs more than the write.
      */
     void cancelOverdue() {
         unanswered.forEach((call, answer) -> {
@@ -130,7 +132,7 @@ final class ConditionalWrites {
         try {
             Thread.sleep(RETRY_MILLIS);
         } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt(); // the next try says so
+            Thread.currentThread().interrupt(); // the next attempt reports the interruption
         }
     }
 }

@@ -23,17 +23,16 @@ import io.myriad.api.StatusException;
  *        zero byte
  */
 public record ContinueToken(long resourceVersion, String start) {
-    /** The version of a token that goes on at the current version, because the first page's is gone. */
+    /** The resource version of a token that continues at the current version after the original one has expired. */
     public static final long INCONSISTENT = -1;
 
     private static final String FORMAT = "meta.k8s.io/v1";
 
-    /** The token that goes on behind {@code key}, which is without the list's prefix. */
+    /** Returns a token that continues after {@code key}, which is relative to the prefix of the list. */
     public static ContinueToken after(long resourceVersion, String key) {
         return new ContinueToken(resourceVersion, key + "\0");
     }
 
-    /** The text form. */
     public String encode() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("v", FORMAT);
@@ -44,9 +43,9 @@ public record ContinueToken(long resourceVersion, String start) {
     }
 
     /**
-     * Reads the text form.
+     * Parses a continue token.
      *
-     * @throws StatusException 400 when it is none, or leads out of the list's prefix
+     * @throws StatusException 400 if the token is malformed or its start key escapes the prefix of the list
      */
     public static ContinueToken decode(String text) {
         JsonNode json;
@@ -72,7 +71,7 @@ public record ContinueToken(long resourceVersion, String start) {
         return new ContinueToken(version, start.startsWith("/") ? start.substring(1) : start);
     }
 
-    /** Whether no element of the path is empty, {@code .} or {@code ..}; a key that is would lead elsewhere. */
+    /** Whether no path element is empty, {@code .} or {@code ..}, any of which could escape the prefix. */
     private static boolean isCleanPath(String start) {
         String path = start.startsWith("/") ? start.substring(1) : start;
         for (String element : path.split("/", -1)) {

@@ -19,31 +19,30 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.certificates.CredentialChain;
 
 /**
- * How to reach the store: {@code --etcd-servers}, {@code --etcd-cafile}, {@code --etcd-certfile},
+ * The connection settings of the store: {@code --etcd-servers}, {@code --etcd-cafile}, {@code --etcd-certfile},
  * {@code --etcd-keyfile}.
  *
- * @param endpoints the members' client URLs, all {@code http} or all {@code https}, at least one; or a single
- *     {@code in-process://HOST:PORT}, the store in this very JVM that listens there
- * @param caFile certificates to trust, PEM; null for the JVM's
- * @param certificateFile the client's certificate chain, PEM, or null
- * @param keyFile its private key, PEM, or null
- * @param requestTimeoutMillis how long a request may take, waiting for a connection included
+ * @param endpoints at least one client URL, all {@code http} or all {@code https}; or a single
+ *         {@code in-process://HOST:PORT} for a store in this JVM that listens on that address
+ * @param caFile the CA bundle in PEM; null for the JVM's default
+ * @param certificateFile the client certificate chain in PEM, or null
+ * @param keyFile the client's private key in PEM, or null
+ * @param requestTimeoutMillis the request timeout, including the wait for a connection
  */
 public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullable Path certificateFile,
         @Nullable Path keyFile, long requestTimeoutMillis) {
-    /** The request timeout without an other one. */
     public static final long DEFAULT_REQUEST_TIMEOUT_MILLIS = 10_000;
 
-    /** The largest answer, a page of a range. */
+    /** The maximum response size, which must fit one page of a range. */
     static final int MAX_MESSAGE_BYTES = 512 << 20;
 
-    /** Of the store that Netty keeps keys in, in memory only; the usual type takes longer to encrypt them than a handshake. */
+    /** The type of Netty's in-memory key store. The default type takes longer to encrypt a key than a TLS handshake. */
     private static final String KEY_STORE_TYPE = "JKS";
     private static final String IN_PROCESS = "in-process";
-    /** As often as gRPC allows. */
+    /** The minimum keepalive interval that gRPC allows. */
     static final int KEEP_ALIVE_SECONDS = 10;
     private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 5;
-    /** An address that is gone says nothing; the system would go on trying for minutes. */
+    /** Without a timeout, the OS retries connecting to a vanished address for minutes. */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     static {
@@ -79,15 +78,15 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
         return "https".equals(endpoint.getScheme());
     }
 
-    /** Where the members are, with this way of finding a host's addresses. */
+    /** Returns a name resolver for the endpoints that uses the given DNS lookup. */
     MemberAddresses addresses(MemberAddresses.Lookup lookup) {
         return new MemberAddresses(endpoints, lookup);
     }
 
     /**
-     * Opens a channel over all endpoints. It connects when it is first used, and again whenever it must.
+     * Opens a channel to all endpoints. It connects lazily and reconnects as needed.
      *
-     * @param balancing the name of the policy that chooses a member for each call
+     * @param balancing the name of the gRPC load balancing policy
      */
     ManagedChannel open(MemberAddresses addresses, String balancing) throws IOException {
         if (IN_PROCESS.equals(endpoints.getFirst().getScheme())) {
@@ -97,7 +96,7 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
         return openSockets(addresses, balancing);
     }
 
-    @SuppressWarnings("deprecation") // A resolver for one channel, instead of one registered for the whole JVM.
+    @SuppressWarnings("deprecation") // sets a resolver per channel instead of registering one for the JVM
     private ManagedChannel openSockets(MemberAddresses addresses, String balancing) throws IOException {
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget("etcd:///store")
                 .nameResolverFactory(addresses)

@@ -11,14 +11,17 @@ import io.myriad.api.StatusReason;
 
 /** Maps errors of the store to API errors, by the messages of etcd v3. */
 final class EtcdErrors {
-    /** A write was tried again, which did not tell what became of the first try. */
+    /** The status of a write whose retry did not reveal whether the first attempt was applied. */
     static final io.grpc.Status OUTCOME_UNKNOWN = io.grpc.Status.DEADLINE_EXCEEDED
             .withDescription("lost the connection to a member, outcome unknown");
     private static final int RETRY_AFTER_SECONDS = 1;
 
     private EtcdErrors() {}
 
-    /** Whether another member may answer: a read may be tried again at once. gRPC does not know why some connections were closed. */
+    /**
+     * Whether a read can be retried immediately on another member. gRPC reports some closed connections without the
+     * code UNAVAILABLE.
+     */
     static boolean isRetryable(StatusRuntimeException failure) {
         return failure.getStatus().getCode() == Code.UNAVAILABLE
                 || failure.getStatus().getCause() instanceof ClosedChannelException;
@@ -29,14 +32,14 @@ final class EtcdErrors {
         return failure.getStatus().getCode() == Code.OUT_OF_RANGE && text(failure).contains("compacted");
     }
 
-    /** Whether the failure says that an answer, such as a page of a range, is larger than this client or the store's memory takes. */
+    /** Whether a response, such as a page of a range, exceeded this client's size limit or the store's memory limit. */
     static boolean isTooLargeAnswer(StatusRuntimeException failure) {
         String text = text(failure);
         return failure.getStatus().getCode() == Code.RESOURCE_EXHAUSTED
                 && (text.contains("maximum size") || text.contains("response is too large"));
     }
 
-    /** The failure as an answer of the API. */
+    /** Converts a gRPC failure to an API error. */
     static StatusException translate(String operation, StatusRuntimeException failure, long timeoutMillis) {
         String text = text(failure);
         if (isRetryable(failure)) {
@@ -68,7 +71,7 @@ final class EtcdErrors {
         };
     }
 
-    /** The store refuses what it cannot decode with one text, what its transport does not take with another. */
+    /** Keeps the store's message, which differs between its request size limit and its gRPC message size limit. */
     private static StatusException requestTooLarge(String text) {
         return new StatusException(Status.of(StatusReason.REQUEST_ENTITY_TOO_LARGE, text));
     }

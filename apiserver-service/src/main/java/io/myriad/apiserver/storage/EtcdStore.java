@@ -43,13 +43,13 @@ public final class EtcdStore implements KeyValueStore {
     private static final long RETRY_MIN_MILLIS = 10;
     private static final long RETRY_MAX_MILLIS = 250;
     private static final long CLOSE_MILLIS = 1_000;
-    /** What reads one key, or makes a lease, is asked of another member when there is no answer for so long. */
+    /** The timeout after which a single-key read or a lease grant is retried on another member. */
     private static final long SMALL_CALL_MILLIS = 3_000;
-    /** Whoever reads metrics waits no longer for the size. */
+    /** The timeout for reading the database size during a metrics scrape. */
     private static final long SIZE_MILLIS = 1_000;
     private static final long RECONNECT_MILLIS = 250;
     private static final long OVERDUE_MILLIS = 250;
-    /** While others answer, a member that is missing is looked for less often. */
+    /** While some members are connected, missing ones are re-resolved only on every n-th reconnect check. */
     private static final int RECONNECTS_PER_SEARCH = 8;
 
     private final MemberAddresses addresses;
@@ -62,13 +62,13 @@ public final class EtcdStore implements KeyValueStore {
     private final RevisionQuery revisionQuery;
     private final ScheduledExecutorService timer;
     private final long timeoutMillis;
-    /** The timer's. */
+    /** Accessed only by the timer thread. */
     private int reconnects;
 
     /**
-     * Opens the store; it is reached for when it is first used.
+     * Creates a client that connects on first use.
      *
-     * @throws IOException when a certificate or key cannot be read
+     * @throws IOException if a certificate or key cannot be read
      */
     public EtcdStore(EtcdConnection connection) throws IOException {
         this(connection, InetAddress::getAllByName, MemberBalancer.POLICY);
@@ -84,7 +84,7 @@ public final class EtcdStore implements KeyValueStore {
                 new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()), timeoutMillis);
         this.watches = WatchGrpc.newStub(channel).withWaitForReady();
         LeaseGrpc.LeaseBlockingStub leaseStub = LeaseGrpc.newBlockingStub(channel).withWaitForReady();
-        // A lease that was granted for nobody ends by itself, so it may be asked for twice.
+        // Lease grants are safe to retry, because an unused lease simply expires.
         this.leases = new LeasePool(System::nanoTime, ttlSeconds -> call("leaseGrant", SMALL_CALL_MILLIS,
                 millis -> leaseStub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
                         .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build()))
@@ -98,9 +98,9 @@ public final class EtcdStore implements KeyValueStore {
     }
 
     /**
-     * Has members without a connection looked up and tried again: at once while no member is there, every two seconds while some
-     * are. By itself gRPC waits longer from time to time, two minutes in the end: a store that was away for three seconds was out
-     * of reach for six, and one whose members get new addresses one after the other was lost.
+     * Re-resolves and reconnects to disconnected members: immediately if none is connected, otherwise every two
+     * seconds. gRPC's own backoff grows to two minutes, which would prolong short outages and lose a cluster whose
+     * members change their addresses one after another.
      */
     private void reconnect() {
         ConnectivityState state = channel.getState(false);
@@ -139,7 +139,7 @@ public final class EtcdStore implements KeyValueStore {
         }
     }
 
-    /** The header has the store's current revision, which is the one that was read only when none was asked for. */
+    /** The header holds the store's current revision, which is the revision read only if the request specified none. */
     private static Page page(RangeResponse response, long asked) {
         List<KeyValue> items = new ArrayList<>(response.getKvsCount());
         for (io.myriad.store.api.mvcc.KeyValue item : response.getKvsList()) {
@@ -176,7 +176,7 @@ public final class EtcdStore implements KeyValueStore {
             if (failure.getStatus().getCode() != Code.NOT_FOUND) {
                 throw EtcdErrors.translate("put", failure, timeoutMillis);
             }
-            // The store has lost the lease, and so has written nothing.
+            // The lease was not found, so nothing was written. Retry with a new lease.
             leases.forget(ttlSeconds);
             put.setLease(leases.lease(ttlSeconds));
             return write("put", key, expectedRevision, RequestOp.newBuilder().setRequestPut(put).build());
@@ -210,7 +210,7 @@ public final class EtcdStore implements KeyValueStore {
         return watch;
     }
 
-    /** The size of a member's database file; not a number if none answers soon. */
+    /** Returns the size of one member's database file, or NaN if no member responds in time. */
     public double databaseBytes() {
         try {
             return maintenance.withDeadlineAfter(SIZE_MILLIS, TimeUnit.MILLISECONDS)
@@ -220,7 +220,7 @@ public final class EtcdStore implements KeyValueStore {
         }
     }
 
-    /** Takes turns with the store's other API servers in compacting its history. */
+    /** Returns a compactor that coordinates with the other API servers through this store. */
     public Compactor compactor(Duration interval, InstantSource clock) {
         return new Compactor(keyValues, timeoutMillis, interval, clock);
     }
@@ -238,10 +238,10 @@ public final class EtcdStore implements KeyValueStore {
     }
 
     /**
-     * Tries until it succeeds, fails for good, or the time is over.
+     * Retries a call until it succeeds, fails permanently, or times out.
      *
-     * @param attemptMillis after which another member is asked
-     * @param attempt what may be done more than once; given its time
+     * @param attemptMillis the timeout per attempt, after which another member is tried
+     * @param attempt an idempotent call, which receives its timeout in milliseconds
      */
     private <T> T retrying(long attemptMillis, LongFunction<T> attempt) {
         long startNanos = System.nanoTime();

@@ -40,8 +40,8 @@ final class EtcdWatch implements KeyValueStore.Watch {
     private static final long REOPEN_MIN_MILLIS = 20;
     private static final long REOPEN_MAX_MILLIS = 2_000;
     /**
-     * A request for progress that is not answered for so long shows that the stream is dead; a new one is opened. It gets twice
-     * the time if that one does not answer either: on a busy machine streams were given up, one after the other, before they began.
+     * A stream that does not answer a progress request within this time is considered dead and is reopened. The timeout
+     * doubles for each consecutive dead stream, so that a slow machine can still establish one.
      */
     static final long STALL_MIN_MILLIS = 5_000;
     private static final long STALL_MAX_MILLIS = 80_000;
@@ -57,7 +57,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
     /** The first revision not delivered yet. Written by the listener's executor. */
     private volatile long nextRevision;
     private @Nullable Stream current;
-    /** Whether a stream has been live. */
+    /** Whether any stream of this watch has been established yet. */
     private boolean begun;
     private boolean closed;
     private long reopenMillis = REOPEN_MIN_MILLIS;
@@ -77,7 +77,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         this.nanoTime = nanoTime;
     }
 
-    /** Opens a stream in the place of the current one. */
+    /** Opens a new stream, replacing the current one. */
     synchronized void open() {
         if (closed) {
             return;
@@ -141,7 +141,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         return true;
     }
 
-    /** Answers whether another stream was live before. */
+    /** Marks the watch as established. Returns whether it was resumed rather than started. */
     private synchronized boolean live() {
         boolean resumed = begun;
         begun = true;
@@ -157,9 +157,9 @@ final class EtcdWatch implements KeyValueStore.Watch {
 
     private final class Stream implements ClientResponseObserver<WatchRequest, WatchResponse> {
         private @Nullable ClientCallStreamObserver<WatchRequest> requests;
-        /** Events of the last revision of a fragment, whose other events are in the next one. */
+        /** Events of a revision that continues in the next response fragment. */
         private List<Change> incomplete = new ArrayList<>();
-        /** When progress was asked for and nothing has come since. Guarded by the watch. */
+        /** The time of the unanswered progress request, or {@code NEVER}. Guarded by the watch's lock. */
         private long askedNanos = NEVER;
 
         @Override

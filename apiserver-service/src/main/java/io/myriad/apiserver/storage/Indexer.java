@@ -6,12 +6,11 @@ import org.jspecify.annotations.Nullable;
  * Extracts labels and indexed fields from encoded objects without decoding them. One per kind; pure and thread-safe.
  */
 public interface Indexer {
-    /** The field selector name of an object's name, which every kind has. */
+    /** The field selector key for an object's name, supported by every kind. */
     String NAME = "metadata.name";
-    /** The field selector name of an object's namespace, which every kind has. */
+    /** The field selector key for an object's namespace, supported by every kind. */
     String NAMESPACE = "metadata.namespace";
 
-    /** Receives labels. */
     interface LabelVisitor {
         void label(String key, String value);
     }
@@ -31,15 +30,14 @@ public interface Indexer {
         };
     }
 
-    /** The same for a field that not every kind has. */
+    /** Returns the value of a selectable field other than name and namespace; empty if it is not set. */
     String ownField(CachedObject object, String field);
 
-    /** Whether reading this field waits for something outside this process, so that no event loop and no index may do it. */
+    /** Whether reading this field needs a remote call, so that it must not run on an event loop or be indexed. */
     default boolean blocks(String field) {
         return false;
     }
 
-    /** Visits the labels. */
     void labels(CachedObject object, LabelVisitor visitor);
 
     /** The value of one label, or null. */
@@ -51,6 +49,6 @@ public interface Indexer {
         return withResourceVersion(stored, 0, stored.length, resourceVersion);
     }
 
-    /** As {@link #withResourceVersion(byte[], long)}, of the object in a part of an array. */
+    /** Like {@link #withResourceVersion(byte[], long)}, for an object in a slice of an array. */
     byte[] withResourceVersion(byte[] data, int offset, int length, long resourceVersion);
 }

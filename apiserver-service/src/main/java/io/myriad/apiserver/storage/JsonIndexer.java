@@ -22,12 +22,10 @@ public final class JsonIndexer implements Indexer {
     private final List<String> selectableNames;
 
     /**
-     * An indexer for a kind.
-     *
-     * @param type the kind's type
-     * @param selectableFields selector names and their paths, without {@code metadata.name} and
-     *            {@code metadata.namespace}; each path leads through structures to a plain field
-     * @throws IllegalArgumentException when the type does not have a path
+     * @param type the type of the kind
+     * @param selectableFields field selector keys and their paths, without {@code metadata.name} and
+     *         {@code metadata.namespace}; each path leads through structs to a scalar field
+     * @throws IllegalArgumentException if a path does not exist in the type
      */
     public JsonIndexer(ObjectType type, Map<String, List<String>> selectableFields) {
         selectableFields.forEach((name, path) -> selectable.put(name,

@@ -7,7 +7,7 @@ package io.myriad.apiserver.storage;
 public final class KeyOrder {
     private KeyOrder() {}
 
-    /** Compares the keys of two objects; an empty namespace stands for none. */
+    /** Compares the keys of two objects. The namespace is empty for cluster-scoped objects. */
     public static int compare(String namespace, String name, String otherNamespace, String otherName) {
         if (namespace.equals(otherNamespace)) {
             return compare(name, otherName);

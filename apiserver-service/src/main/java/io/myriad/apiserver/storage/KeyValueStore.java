@@ -80,13 +80,13 @@ public interface KeyValueStore extends AutoCloseable {
         void close();
     }
 
-    /** What became of a value that nobody was expected to be able to read. */
+    /** The result of an attempt to delete a corrupt value. */
     enum Removal {
-        /** There is none. */
+        /** The key does not exist. */
         MISSING,
-        /** It can be read after all, and was kept. */
+        /** The value is readable and was not deleted. */
         READABLE,
-        /** It was deleted, or would have been. */
+        /** The value was deleted, or would have been in a dry run. */
         REMOVED
     }
 
@@ -128,9 +128,9 @@ public interface KeyValueStore extends AutoCloseable {
     long remove(String key, long expectedRevision);
 
     /**
-     * Deletes a value unless it can be read.
+     * Deletes a value only if it is corrupt.
      *
-     * @param readable whether a value can be read once it is decrypted
+     * @param readable tests whether a decrypted value can be decoded
      */
     default Removal removeUnreadable(String key, Predicate<byte[]> readable, boolean dryRun) {
         while (true) {
@@ -159,7 +159,7 @@ public interface KeyValueStore extends AutoCloseable {
      * Watches a range from {@code fromRevision} on. The watch survives lost connections; only a compaction closes it.
      *
      * @param start the first key
-     * @param end the first key behind the range
+     * @param end the end of the range, exclusive
      * @param executor runs the listener, one task at a time
      */
     Watch watch(String start, String end, long fromRevision, Executor executor, Listener listener);

@@ -15,7 +15,7 @@ final class LeasePool {
     static final long REUSE_MAX_SECONDS = 60;
     static final int MAX_OBJECTS_PER_LEASE = 1_000;
     private static final int REUSE_PERCENT = 5;
-    /** Times to live that are in use at once; more would only make more leases. */
+    /** The maximum number of distinct TTLs to pool leases for. Exceeding it only causes more lease grants. */
     private static final int MAX_TIMES = 16;
 
     private record Lease(long id, long endNanos, int objects) {}
@@ -25,17 +25,15 @@ final class LeasePool {
     private final Map<Long, Lease> byTimeSeconds = new LinkedHashMap<>();
 
     /**
-     * An empty pool.
-     *
      * @param nanoTime the clock
-     * @param grant asks the store for a lease of so many seconds; answers with its id
+     * @param grant grants a lease with the given TTL in seconds and returns its ID
      */
     LeasePool(LongSupplier nanoTime, LongUnaryOperator grant) {
         this.nanoTime = nanoTime;
         this.grant = grant;
     }
 
-    /** A lease that ends in {@code ttlSeconds} or somewhat later. */
+    /** Returns the ID of a lease that expires in {@code ttlSeconds} or slightly later. */
     synchronized long lease(long ttlSeconds) {
         long now = nanoTime.getAsLong();
         Lease lease = byTimeSeconds.get(ttlSeconds);
@@ -51,7 +49,7 @@ final class LeasePool {
         return lease.id();
     }
 
-    /** Drops a lease that the store does not know any more. */
+    /** Discards the pooled lease for a TTL after the store reported it as not found. */
     synchronized void forget(long ttlSeconds) {
         byTimeSeconds.remove(ttlSeconds);
     }

@@ -30,10 +30,10 @@ public final class LocalInformer implements AutoCloseable {
         /** The object was added or changed, or seen again after a new list. */
         void changed(CachedObject object);
 
-        /** The object is gone. */
+        /** The object was deleted. */
         void removed(String namespace, String name);
 
-        /** Runs the same code for every change. */
+        /** Returns a handler that runs the same callback for every add, update and delete. */
         static Handler ofAny(Runnable onChange) {
             return new Handler() {
                 @Override
@@ -75,9 +75,9 @@ public final class LocalInformer implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param resource the resource's name, for the thread and the log
-     * @param storage where the objects are
-     * @param handler who is told
+     * @param resource the resource name, for the thread name and the log
+     * @param storage the storage to list and watch
+     * @param handler the event handler
      */
     public LocalInformer(String resource, ObjectStorage storage, Handler handler) {
         this.resource = resource;
@@ -86,7 +86,7 @@ public final class LocalInformer implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("local-informer-" + resource).unstarted(this::run);
     }
 
-    /** Starts to follow; returns at once. */
+    /** Starts the informer in the background. */
     public LocalInformer start() {
         thread.start();
         return this;
@@ -192,7 +192,6 @@ public final class LocalInformer implements AutoCloseable {
         }
     }
 
-    /** Stops following. */
     @Override
     public void close() {
         closed = true;

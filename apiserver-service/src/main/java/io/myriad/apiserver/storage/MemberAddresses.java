@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberAddresses extends NameResolver.Factory {
     private static final int DEFAULT_PORT = 2379;
-    /** After so long a name is looked up again that has never had an address. */
+    /** The retry delay for a host name that has never resolved. */
     private static final long RETRY_MILLIS = 1_000;
 
-    /** Finds the addresses of a host. */
+    /** Resolves a host name. */
     @FunctionalInterface
     interface Lookup {
         InetAddress[] find(String host) throws UnknownHostException;
@@ -52,7 +52,7 @@ final class MemberAddresses extends NameResolver.Factory {
         return connected.get() < endpoints.size();
     }
 
-    /** Counts the channel's connections. */
+    /** Returns a transport filter that counts the channel's connections. */
     ClientTransportFilter counter() {
         return new ClientTransportFilter() {
             @Override
@@ -76,11 +76,11 @@ final class MemberAddresses extends NameResolver.Factory {
         return new Resolver(args);
     }
 
-    /** All in gRPC's synchronization context, except the lookups. */
+    /** Runs in gRPC's synchronization context, except for the DNS lookups. */
     private final class Resolver extends NameResolver {
         private final Args args;
         private final SynchronizationContext context;
-        /** What was found last for each endpoint; empty: nothing yet. It stays while a lookup takes long or fails. */
+        /** The last resolved addresses of each endpoint, initially empty. Kept while a lookup is slow or fails. */
         private final List<List<SocketAddress>> found = new ArrayList<>(
                 Collections.nCopies(endpoints.size(), List.of()));
         private final BitSet lookingUp = new BitSet();
@@ -108,7 +108,9 @@ final class MemberAddresses extends NameResolver.Factory {
             refresh();
         }
 
-        /** Looks up each name at most once at a time. What fails meanwhile fails again, and asks again. */
+        /**
+         * Runs at most one lookup per name at a time. A skipped refresh is harmless: the next failure triggers another.
+         */
         @Override
         public void refresh() {
             for (int i = lookingUp.nextClearBit(0); i < endpoints.size()
@@ -137,7 +139,7 @@ final class MemberAddresses extends NameResolver.Factory {
             }
         }
 
-        /** Without those that have no address: gRPC would look up their names on the thread that serves the others' connections. */
+        /** Omits unresolved endpoints: gRPC would resolve them on the thread that serves the other connections. */
         private StatusOr<List<EquivalentAddressGroup>> groups() {
             List<EquivalentAddressGroup> groups = new ArrayList<>(endpoints.size());
             for (int i = 0; i < endpoints.size(); i++) {

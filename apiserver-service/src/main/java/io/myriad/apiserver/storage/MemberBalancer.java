@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberBalancer extends ForwardingLoadBalancer {
     static final String POLICY = "store_members";
-    /** A member that has calls and says nothing for so long gets no others. */
+    /** A member with outstanding calls that has not responded for this long receives no new calls. */
     static final long SILENCE_NANOS = 1_000_000_000L;
-    /** After so long its calls are given up too, if others have answered since. */
+    /**
+     * After this long without a response its outstanding calls are cancelled, if other members have responded since.
+     */
     static final long LOSS_NANOS = 3_000_000_000L;
-    /** After so long it gets one again, to see. */
+    /** After this long an unresponsive member receives one call as a probe. */
     static final long PROBE_NANOS = 10_000_000_000L;
-    /** How often the next member is asked for; with other callers in between it may be the same one twice. */
+    /** The maximum number of round-robin picks per call. With concurrent callers, a member may be picked twice. */
     private static final int PICKS = 8;
     private static final Attributes.Key<Member> MEMBER = Attributes.Key.create("store-member");
 
@@ -51,7 +53,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
         return turns;
     }
 
-    /** Makes the balancer known to gRPC, under a name. */
+    /** Registers the balancer with gRPC under a policy name. */
     static final class Provider extends LoadBalancerProvider {
         private final String name;
         private final LongSupplier nanoTime;
@@ -79,7 +81,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
     private static final class Watched extends ForwardingLoadBalancerHelper {
         private final Helper helper;
         private final LongSupplier nanoTime;
-        /** All there have been while somebody still knows them. */
+        /** All members that are still referenced by a subchannel or a call. */
         private final Set<Member> members = Collections.synchronizedSet(
                 Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -142,7 +144,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             return pick.getSubchannel() == null ? null : pick.getSubchannel().getAttributes().get(MEMBER);
         }
 
-        /** Streams are silent by nature: only what has one answer counts. */
+        /** Tracks unary calls only, because a healthy stream can be idle. */
         private static PickResult counted(PickResult pick, PickSubchannelArgs args) {
             Member member = member(pick);
             return member == null || args.getMethodDescriptor().getType() != MethodType.UNARY
@@ -151,7 +153,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
         }
     }
 
-    /** What is known of a member: since when calls wait for it without a word, and when it got the last one. */
+    /** The health of a member: how long calls have been waiting for a response, and when it last received a call. */
     private static final class Member extends ClientStreamTracer.Factory implements SentCall.Recipient {
         private final LongSupplier nanoTime;
         private final LongPredicate anyAnsweredSince;
@@ -177,12 +179,12 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             id = memberId;
         }
 
-        /** Whether it is that member, or either is not known: its first answer will tell. */
+        /** Whether this may be the given member: the IDs are equal, or one of them is not known yet. */
         boolean mayBe(long memberId) {
             return id == memberId || id == StoreLeader.UNKNOWN || memberId == StoreLeader.UNKNOWN;
         }
 
-        /** Others are asked without its lock. */
+        /** Does not hold this member's lock while it checks the other members. */
         @Override
         public boolean isLost() {
             long since;
@@ -255,7 +257,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
                     }
                     switch (status.getCode()) {
                         case DEADLINE_EXCEEDED, CANCELLED -> givenUp();
-                        // The connection is gone: the next one begins without a past.
+                        // The connection is closed: reset the health state for the next one.
                         default -> heard();
                     }
                 }

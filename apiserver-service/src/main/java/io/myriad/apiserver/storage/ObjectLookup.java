@@ -12,19 +12,19 @@ import io.myriad.api.GroupVersionResource;
  * be slightly stale unless stated otherwise. Thread-safe; may block.
  */
 public interface ObjectLookup {
-    /** The object as the cache has it, decoded; null where there is none. */
+    /** Returns the decoded object from the watch cache, or null if it is absent. */
     @Nullable
     ObjectNode cached(GroupVersionResource resource, String namespace, String name);
 
-    /** The object as it is now, read from a quorum; null where there is none. */
+    /** Returns the object from a consistent read, or null if it does not exist. */
     @Nullable
     ObjectNode current(GroupVersionResource resource, String namespace, String name);
 
     /**
-     * Cached objects of a namespace whose selectable field has a value.
+     * Returns the cached objects in a namespace that match a field selector.
      *
-     * @param namespace empty for all
-     * @param field a selectable field of the kind, or empty for every object
+     * @param namespace empty for all namespaces
+     * @param field a selectable field of the kind, or empty to match every object
      * @param value the value to match
      */
     List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value);

@@ -110,16 +110,16 @@ public interface ObjectStorage {
     @Nullable
     CachedObject remove(CachedObject expected);
 
-    /** Deletes what the store has in the place of an object, unless it can be read. */
+    /** Deletes the stored value of an object only if it is corrupt. */
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun);
 
     /** The current resource version, read from a quorum of the store. */
     long currentResourceVersion();
 
     /**
-     * How many objects there are, as far as that is known without asking the store.
+     * Returns the number of objects in the cache, without contacting the store.
      *
-     * @param namespace empty for all
+     * @param namespace empty for all namespaces
      */
     long count(String namespace);
 }

@@ -19,17 +19,17 @@ import io.myriad.api.schema.Shape;
  * that it returns.
  */
 public final class ProtobufIndexer implements Indexer {
-    /** Separates two paths in the place of one: the second counts when the first leads to an empty text. */
+    /** Separates a path from its fallback path, which is used if the first yields an empty string. */
     public static final String OR = "|";
     private static final int MAP_KEY = 1;
     private static final int MAP_VALUE = 2;
 
     /**
-     * A plain field.
+     * A selectable scalar field.
      *
-     * @param path the numbers that lead to it
-     * @param type says what its absence means in a field selector
-     * @param fallback what counts when it is an empty text
+     * @param path the protobuf field numbers that lead to it
+     * @param type determines the value of an absent field in a field selector
+     * @param fallback the field to use if this one is an empty string
      */
     private record Selectable(int[] path, Field.WireType type, @Nullable Selectable fallback) {}
 
@@ -39,14 +39,11 @@ public final class ProtobufIndexer implements Indexer {
     private final int labels;
 
     /**
-     * An indexer for a kind.
-     *
-     * @param type the kind's type
-     * @param selectableFields selector names and their paths, without {@code metadata.name} and
-     *            {@code metadata.namespace}; each path leads through structures. Where it ends at no plain field
-     *            ({@code status.podIPs}), the selector finds it empty, as upstream's does. There may be two paths with
-     *            {@link #OR} between them
-     * @throws IllegalArgumentException when the type does not have a path
+     * @param type the type of the kind
+     * @param selectableFields field selector keys and their paths through structs, without {@code metadata.name} and
+     *         {@code metadata.namespace}. A non-scalar field ({@code status.podIPs}) reads as empty, as upstream. A
+     *         fallback path may follow after {@link #OR}
+     * @throws IllegalArgumentException if a path does not exist in the type
      */
     public ProtobufIndexer(ObjectType type, Map<String, List<String>> selectableFields) {
         this.metadata = number(type, "metadata");
@@ -215,7 +212,7 @@ public final class ProtobufIndexer implements Indexer {
         return "";
     }
 
-    /** Whether the bytes are this text; label keys are ASCII. */
+    /** Compares bytes with a string without decoding them; label keys are ASCII. */
     private static boolean equals(byte[] data, int offset, int length, String text) {
         if (length != text.length()) {
             return false;

@@ -39,9 +39,9 @@ final class RevisionQuery {
     }
 
     /**
-     * Waits for an answer to a request that was sent after this call began.
+     * Returns the revisions from a request that was sent after this call began.
      *
-     * @throws StatusRuntimeException when the request fails
+     * @throws StatusRuntimeException if the request fails
      */
     KeyValueStore.Revisions ask() {
         CompletableFuture<KeyValueStore.Revisions> mine;
@@ -91,7 +91,7 @@ final class RevisionQuery {
         });
     }
 
-    /** Sends the next request, if somebody waits for one. */
+    /** Sends the queued request, if there is one. */
     private void answered() {
         CompletableFuture<KeyValueStore.Revisions> following;
         synchronized (this) {
@@ -109,7 +109,7 @@ final class RevisionQuery {
                 response.getKvsCount() == 0 ? 0 : number(response.getKvs(0).getValue()));
     }
 
-    /** The number in the value; 0 for what is none, which only somebody else can have written. */
+    /** Parses the value as a decimal number; 0 if it is malformed, which only a foreign writer can cause. */
     static long number(ByteString value) {
         try {
             return Long.parseLong(value.toString(StandardCharsets.UTF_8));

@@ -3,16 +3,16 @@ package io.myriad.apiserver.storage;
 import io.grpc.CallOptions;
 import org.jspecify.annotations.Nullable;
 
-/** What a write and {@link MemberBalancer} tell each other. Given along as {@link #OPTION}. */
+/** Per-call state shared between a write and {@link MemberBalancer}, passed as the call option {@link #OPTION}. */
 final class SentCall {
     static final CallOptions.Key<SentCall> OPTION = CallOptions.Key.create("store-sent-call");
 
-    /** The member that a call went to. */
+    /** The member that a call was sent to. */
     interface Recipient {
-        /** Whether nothing has come from it for long, while others answer. */
+        /** Whether the member has been unresponsive for too long while other members respond. */
         boolean isLost();
 
-        /** It has said which member it is. */
+        /** Records the member ID from a response header. */
         void identified(long memberId);
     }
 
@@ -21,8 +21,8 @@ final class SentCall {
     private volatile @Nullable Recipient recipient;
 
     /**
-     * @param deadlineNanos when its time is over, by {@link System#nanoTime()}
-     * @param leaderId the member that it should go to, or {@link StoreLeader#UNKNOWN}
+     * @param deadlineNanos the deadline, in terms of {@link System#nanoTime()}
+     * @param leaderId the ID of the preferred member, or {@link StoreLeader#UNKNOWN}
      */
     SentCall(long deadlineNanos, long leaderId) {
         this.deadlineNanos = deadlineNanos;
@@ -33,12 +33,12 @@ final class SentCall {
         return leaderId;
     }
 
-    /** Tells whom the call went to. */
+    /** Records the member that the call was sent to. */
     void sentTo(Recipient member) {
         recipient = member;
     }
 
-    /** Tells which member has answered. */
+    /** Records the ID of the member that responded. */
     void answeredBy(long memberId) {
         Recipient member = recipient;
         if (member != null) {
@@ -46,12 +46,12 @@ final class SentCall {
         }
     }
 
-    /** Whether nothing has come from the member for long, while others answer. */
+    /** Whether the call's member has been unresponsive for too long while other members respond. */
     boolean isLost() {
         Recipient member = recipient;
         return member != null && member.isLost();
     }
 
-    /** Whether its time is over. */
+    /** Whether the deadline has passed. */
     boolean isExpired() { return System.nanoTime() - deadlineNanos >= 0; }
 }

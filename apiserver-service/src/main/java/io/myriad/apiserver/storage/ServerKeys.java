@@ -3,7 +3,7 @@ package io.myriad.apiserver.storage;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the API servers of a cluster tell each other through the store: each has a key, which expires unless renewed. */
+/** One key per API server in the store, which expires unless it is renewed, like upstream's master leases. */
 public final class ServerKeys {
     private static final int MAX_SERVERS = 1_000;
 
@@ -13,8 +13,8 @@ public final class ServerKeys {
     private final long ttlSeconds;
 
     /**
-     * @param prefix what the keys of all servers start with, slash included
-     * @param server the name of this server, the rest of its key
+     * @param prefix the common prefix of the keys, with a trailing slash
+     * @param server the name of this server, which is appended to the prefix
      */
     public ServerKeys(KeyValueStore store, String prefix, String server, long ttlSeconds) {
         this.store = store;
@@ -23,7 +23,7 @@ public final class ServerKeys {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /** Writes the value of this server, which is valid for another time to live; returns the revision. */
+    /** Writes this server's value with a fresh TTL and returns the revision. */
     public long renew(byte[] value) {
         KeyValueStore.KeyValue known = store.get(own);
         return known == null
@@ -31,12 +31,12 @@ public final class ServerKeys {
                 : store.replace(own, known.revision(), value, ttlSeconds);
     }
 
-    /** The values of all servers by name, in the order of names. */
+    /** Returns the values of all servers, sorted by server name. */
     public Map<String, byte[]> all() {
         return renewedAfter(0);
     }
 
-    /** As {@link #all}, without the servers that have written nothing after a revision. */
+    /** Like {@link #all}, but only for servers that have renewed their key after a revision. */
     public Map<String, byte[]> renewedAfter(long revision) {
         Map<String, byte[]> servers = new LinkedHashMap<>();
         try {

@@ -21,17 +21,13 @@ import io.myriad.api.schema.Schema;
  * storage.json}, so that both servers can use the same store. Immutable.
  */
 public final class StorageKeys {
-    /** The prefix of all keys as the table has it; {@code --etcd-prefix} replaces it. */
+    /** The default key prefix used in the table; {@code --etcd-prefix} replaces it. */
     private static final String TABLE_PREFIX = "/registry/";
 
     private final String root;
     private final JsonNode table;
 
-    /**
-     * The keys below a prefix.
-     *
-     * @param root what every key starts with, slash included: {@code /registry/}
-     */
+    /** @param root the prefix of all keys, with a trailing slash, such as {@code /registry/} */
     public StorageKeys(String root) {
         this.root = root;
         try (InputStream in = Schema.class.getResourceAsStream("storage.json")) {
@@ -44,15 +40,15 @@ public final class StorageKeys {
         }
     }
 
-    /** What every key starts with. */
+    /** Returns the prefix of all keys. */
     public String root() {
         return root;
     }
 
     /**
-     * How a built-in resource's objects are stored.
+     * Returns the key prefix, storage version and encoding of a built-in resource.
      *
-     * @throws IllegalArgumentException for a resource whose objects are not stored, such as a review
+     * @throws IllegalArgumentException for a resource that is not persisted, such as a review
      */
     public StoredKind builtin(Resource resource) {
         String group = resource.name().group();
@@ -70,13 +66,15 @@ public final class StorageKeys {
                         : StoredKind.Encoding.PROTOBUF);
     }
 
-    /** Finds the resource that a key belongs to, as {@code pods} or {@code deployments.apps}; null for what is no object. */
+    /**
+     * Returns a function from a key to its group resource, such as {@code deployments.apps}, or null for other keys.
+     */
     public Function<String, @Nullable String> resources(Schema schema) {
         TreeMap<String, String> byPrefix = new TreeMap<>();
         for (Resource resource : schema.resources()) {
             String group = resource.name().group();
             if (table.has(group.isEmpty() ? resource.kind().kind() : resource.kind().kind() + "." + group)) {
-                // Events of both groups are the same objects: the core group's name counts.
+                // Events of both API groups share a prefix: use the core group's name.
                 byPrefix.merge(builtin(resource).prefix(), resource.name().groupResource(),
                         (one, other) -> one.length() <= other.length() ? one : other);
             }
@@ -91,7 +89,7 @@ public final class StorageKeys {
         };
     }
 
-    /** How the objects of a custom resource are stored. */
+    /** Returns the key prefix, storage version and encoding of a custom resource. */
     public StoredKind custom(GroupVersionResource resource, boolean namespaced, GroupVersionKind storageVersion) {
         return new StoredKind(root + resource.group() + "/" + resource.resource() + "/", namespaced, storageVersion,
                 StoredKind.Encoding.JSON);

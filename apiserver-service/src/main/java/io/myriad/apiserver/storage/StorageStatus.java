@@ -11,7 +11,7 @@ import io.myriad.api.StatusReason;
  * informers relist on {@code Expired} and retry on {@code ResourceVersionTooLarge}.
  */
 public final class StorageStatus {
-    /** Seconds after which a client may ask again for a version that has not been reached. */
+    /** The Retry-After delay for a resource version that the cache has not reached yet. */
     private static final int TOO_LARGE_RETRY_SECONDS = 1;
 
     private static final int INSUFFICIENT_STORAGE = 507;
@@ -19,9 +19,9 @@ public final class StorageStatus {
     private StorageStatus() {}
 
     /**
-     * A resource version as clients send it.
+     * Parses a resource version from a request.
      *
-     * @return the number; 0 for the empty text and for {@code 0}
+     * @return the revision; 0 for the empty string and for {@code 0}
      * @throws StatusException 400 for anything but a decimal number of at most 63 bits
      */
     public static long parseResourceVersion(String text) {
@@ -45,7 +45,7 @@ public final class StorageStatus {
                 "resourceVersion: Invalid value: \"" + text + "\": must be a decimal number"));
     }
 
-    /** 504: the version lies in the future. */
+    /** 504: the requested resource version is newer than the current one. */
     public static StatusException tooLarge(long requested, long current) {
         String message = "Too large resource version: " + requested + ", current: " + current;
         return new StatusException(new Status(StatusReason.TIMEOUT.code(), StatusReason.TIMEOUT, message,
@@ -54,21 +54,21 @@ public final class StorageStatus {
                         TOO_LARGE_RETRY_SECONDS)));
     }
 
-    /** 410: what happened after {@code requested} is not known any more; {@code oldest} still is. */
+    /** 410: the resource version of a watch is too old; {@code oldest} is the oldest one available. */
     public static Status tooOldToWatch(long requested, long oldest) {
         return Status.of(StatusReason.EXPIRED, "too old resource version: " + requested + " (" + oldest + ")");
     }
 
-    /** 410: the list's exact version is gone. */
+    /** 410: the exact resource version of a list has been compacted. */
     public static StatusException tooOldToList(long requested) {
         return new StatusException(Status.of(StatusReason.EXPIRED,
                 "resource version " + requested + " has been compacted"));
     }
 
     /**
-     * 410: the version of a continue token is gone.
+     * 410: the resource version of a continue token has been compacted.
      *
-     * @param start where the list would have gone on; the answer's token goes on there at the current version
+     * @param start the start key of the next page; the token in the error continues there at the current version
      */
     public static StatusException tooOldToContinue(String start) {
         return new StatusException(new Status(StatusReason.EXPIRED.code(), StatusReason.EXPIRED,
@@ -77,19 +77,19 @@ public final class StorageStatus {
                 null, new ContinueToken(ContinueToken.INCONSISTENT, start).encode()));
     }
 
-    /** 429: the cache is being filled; {@code retryAfterSeconds} is at least 1. */
+    /** 429: the watch cache is not initialized yet; {@code retryAfterSeconds} is at least 1. */
     public static StatusException notReady(String groupResource, int retryAfterSeconds) {
         return new StatusException(new Status(StatusReason.TOO_MANY_REQUESTS.code(), StatusReason.TOO_MANY_REQUESTS,
                 "the watch cache for " + groupResource + " is not initialized yet",
                 retryAfter(retryAfterSeconds)));
     }
 
-    /** 503: the store does not answer, or refuses; {@code why} names no secret. */
+    /** 503: the store is unreachable or rejects the request; {@code why} must not contain secrets. */
     public static StatusException unavailable(String why) {
         return new StatusException(Status.of(StatusReason.SERVICE_UNAVAILABLE, "store unavailable: " + why));
     }
 
-    /** 507: data cannot be added, and it is of no use to try again before some was deleted. */
+    /** 507: a storage limit is exceeded, and retries fail until data is deleted. */
     public static StatusException noRoom(String why) {
         return new StatusException(new Status(INSUFFICIENT_STORAGE, StatusReason.UNKNOWN,
                 "insufficient storage: " + why, null));
@@ -102,7 +102,7 @@ public final class StorageStatus {
                 retryAfter(1)));
     }
 
-    /** 504: a write may or may not have happened, and it would not tell to try once more. */
+    /** 504: the outcome of a write is unknown, and a retry would not reveal it. */
     static StatusException unknownOutcome(String operation) {
         return new StatusException(new Status(StatusReason.TIMEOUT.code(), StatusReason.TIMEOUT,
                 "lost the connection to the store during " + operation

@@ -11,8 +11,8 @@ import io.myriad.store.api.StatusRequest;
 import io.myriad.store.api.StatusResponse;
 
 /**
- * Knows which member leads the store. Writes that go there need not be forwarded, and share log entries. Every response has
- * the Raft term, so the store is asked only when that has changed. Thread-safe.
+ * Tracks the store's Raft leader. Writes sent to the leader need no forwarding and are batched into log entries. Every
+ * response carries the Raft term, so the leader is queried only when the term changes. Thread-safe.
  */
 final class StoreLeader {
     static final long UNKNOWN = 0;
@@ -27,12 +27,12 @@ final class StoreLeader {
         this.store = store;
     }
 
-    /** The ID of the member, or {@link #UNKNOWN}. */
+    /** Returns the leader's member ID, or {@link #UNKNOWN}. */
     long id() {
         return id;
     }
 
-    /** Notes the term of a response. Does not block. */
+    /** Records the Raft term of a response, and queries the leader asynchronously if it changed. */
     void sawTerm(long seen) {
         long known = term.get();
         if (seen != known && term.compareAndSet(known, seen)) {
@@ -58,7 +58,9 @@ final class StoreLeader {
             }
         }
 
-        /** A store that refuses to say it, as etcd does to all but its administrators, is not asked with every write. */
+        /**
+         * Retries only transient errors, so that a permission error from etcd does not cause a query on every write.
+         */
         @Override
         public void onError(Throwable failure) {
             Status.Code code = Status.fromThrowable(failure).getCode();
@@ -70,7 +72,7 @@ final class StoreLeader {
         @Override
         public void onCompleted() {}
 
-        /** With the next response. */
+        /** Makes the next response trigger another leader query. */
         private void askAgain() {
             term.compareAndSet(askedInTerm, 0);
         }

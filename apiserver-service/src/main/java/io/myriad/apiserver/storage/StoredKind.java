@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionKind;
  * @param encoding the encoding of values
  */
 public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kind, Encoding encoding) {
-    /** Forms of stored bytes. */
+    /** The storage encoding of objects. */
     public enum Encoding {
         /** A protobuf message in its envelope. */
         PROTOBUF,
@@ -30,17 +30,17 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
         return namespaced ? prefix + namespace + "/" + name : prefix + name;
     }
 
-    /** The first key of a namespace's objects, or of all when it is empty. */
+    /** Returns the key prefix of a namespace, or of the whole resource if the namespace is empty. */
     public String start(String namespace) {
         return namespace.isEmpty() ? prefix : prefix + namespace + "/";
     }
 
-    /** The first key behind those that start with {@code start}, which ends with a slash. */
+    /** Returns the exclusive range end for the prefix {@code start}, which ends with a slash. */
     public static String end(String start) {
         return start.substring(0, start.length() - 1) + (char) (start.charAt(start.length() - 1) + 1);
     }
 
-    /** The place that a key names, or null when it is no object's key. */
+    /** Parses the namespace and name from a key. Returns null if it is not an object key of this kind. */
     public @Nullable Place place(String key) {
         if (!key.startsWith(prefix)) {
             return null;

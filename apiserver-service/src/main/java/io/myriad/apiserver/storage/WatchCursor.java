@@ -6,22 +6,22 @@ import io.myriad.api.Status;
 
 /**
  * The position of a watch in the event history. Events are pulled, so there is no queue per watch and a slow client
- * only falls behind itself. Not thread-safe.
+ * delays only itself. Not thread-safe.
  */
 public interface WatchCursor extends AutoCloseable {
-    /** What happened. */
     enum EventType {
         ADDED, MODIFIED, DELETED, BOOKMARK, ERROR
     }
 
     /**
-     * An event.
+     * A watch event.
      *
-     * @param type what happened, as this watch's selection sees it: an object that leaves the selection is DELETED
-     * @param object the object; for DELETED its last selected state at the deletion's version; null for BOOKMARK, ERROR
-     * @param resourceVersion the event's version; a bookmark's promise
+     * @param type the event type relative to the watch's selector: an object that stops matching is DELETED
+     * @param object the object; for DELETED its last matching state with the event's resource version; null for
+     *         BOOKMARK and ERROR
+     * @param resourceVersion the resource version of the event or bookmark
      * @param initialEventsEnd for BOOKMARK: whether it ends the initial events
-     * @param status for ERROR: why the watch ends
+     * @param status for ERROR: why the watch is terminated
      */
     record Event(EventType type, @Nullable CachedObject object, long resourceVersion, boolean initialEventsEnd,
             @Nullable Status status) {}
@@ -30,11 +30,11 @@ public interface WatchCursor extends AutoCloseable {
     @Nullable
     Event poll();
 
-    /** A bookmark for now: everything up to its version has been polled. Null while something is left to poll. */
+    /** Returns a bookmark at the current resource version, or null if there are still events to poll. */
     @Nullable
     Event bookmark();
 
-    /** Frees the watch; {@code onReady} is not called afterwards, but for a call that is under way. */
+    /** Stops the watch. {@code onReady} is not called afterwards, although a call may still be in progress. */
     @Override
     void close();
 }
