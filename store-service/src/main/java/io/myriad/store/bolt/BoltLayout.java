@@ -1,12 +1,15 @@
 package io.myriad.store.bolt;
 
-/** Offsets, sizes and flags of pages. All numbers in a file are little-endian: bbolt writes its structures as they lie in memory. */
+/**
+ * Offsets, sizes and flags of bbolt pages. All numbers in a file are little-endian, because bbolt writes its in-memory
+ * structures directly.
+ */
 final class BoltLayout {
 
-    /** The page size for writing. bbolt writes the page size of its machine and reads any. */
+    /** The page size for writing. bbolt writes files with the page size of its machine and can read any page size. */
     static final int PAGE_BYTES = 4096;
 
-    /** Page: id 8, flags 2, number of elements 2, number of pages that follow it and belong to it 4. */
+    /** Page header, with sizes in bytes: ID 8, flags 2, element count 2, number of overflow pages 4. */
     static final int PAGE_HEADER_BYTES = 16;
     static final int PAGE_FLAGS_OFFSET = 8;
     static final int PAGE_COUNT_OFFSET = 10;
@@ -16,15 +19,21 @@ final class BoltLayout {
     static final int LEAF = 2;
     static final int META = 4;
 
-    /** Branch: offset of the key from here 4, its length 4, page 8. Leaf: flags 4, offset of the key from here 4, its length 4, length of the value behind it 4. */
+    /**
+     * Size of an element header. Branch: relative key offset 4, key length 4, child page 8. Leaf: flags 4, relative key
+     * offset 4, key length 4, value length 4.
+     */
     static final int ELEMENT_BYTES = 16;
-    /** The flag of a leaf's element whose value is a bucket. */
+    /** Flag of a leaf element whose value is a bucket. */
     static final int BUCKET = 1;
 
-    /** Bucket: root page 8, sequence 8; a bucket whose root is 0 has its only page behind that. */
+    /**
+     * Bucket header: root page 8 bytes, sequence 8 bytes. An inline bucket has root page 0, and its only page follows
+     * the header.
+     */
     static final int BUCKET_HEADER_BYTES = 16;
 
-    /** Elements that a page can count. */
+    /** Maximum number of elements in a page. */
     static final int MAX_COUNT = 0xFFFF;
 
     private BoltLayout() {}

@@ -6,11 +6,12 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What either of the first two pages says; the one of the newer transaction counts. After the page's header: magic 4, version 4, page size 4, flags 4, the root bucket's page 8 and sequence
- * 8, page of the list of free pages 8, pages in use 8, transaction 8, FNV-1a of all that 8.
+ * One of the two meta pages at the start of a bbolt file; the one with the higher transaction ID is current. Layout
+ * after the page header, with sizes in bytes: magic 4, version 4, page size 4, flags 4, root bucket page 8 and sequence
+ * 8, freelist page 8, high water mark 8, transaction ID 8, FNV-1a checksum 8.
  *
- * @param root root page of the bucket of buckets
- * @param pages every page in use has a lower number
+ * @param root root page of the root bucket
+ * @param pages the high water mark: every page in use has a lower ID
  */
 record BoltMeta(int pageBytes, long root, long pages, long transaction) {
 
@@ -20,12 +21,15 @@ record BoltMeta(int pageBytes, long root, long pages, long transaction) {
     private static final int VERSION = 2;
     private static final int CHECKED_BYTES = 56;
     private static final int BYTES = CHECKED_BYTES + Long.BYTES;
-    /** Stored instead of the free list's page: there is no free list, and a writer has to scan for free pages. etcd does not write one either. */
+    /**
+     * Stored instead of the free list's page: there is no free list, and a writer has to scan for free pages. etcd does
+     * not write one either.
+     */
     private static final long NO_FREE_LIST = -1;
     private static final long FNV_BASIS = 0xCBF29CE484222325L;
     private static final long FNV_PRIME = 0x100000001B3L;
 
-    /** The whole page. */
+    /** Encodes the meta page, including its page header. */
     ByteBuffer encode(long page) {
         ByteBuffer bytes = ByteBuffer.allocate(pageBytes).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putLong(page).putShort((short) BoltLayout.META).putShort((short) 0).putInt(0);
@@ -35,7 +39,7 @@ record BoltMeta(int pageBytes, long root, long pages, long transaction) {
         return bytes.clear();
     }
 
-    /** Reads what begins in a buffer with a page's header; null if it is not whole or of another format. */
+    /** Decodes a meta page, starting at its page header; returns null if it is invalid or has another format. */
     static @Nullable BoltMeta decode(ByteBuffer page) {
         if (page.remaining() < BoltLayout.PAGE_HEADER_BYTES + BYTES) {
             return null;

@@ -12,10 +12,10 @@ final class BoltPage {
     private int bytes = BoltLayout.PAGE_HEADER_BYTES;
 
     /**
-     * What a page holds.
+     * An element of a page.
      *
-     * @param number a leaf's flags, a branch's page
-     * @param value empty in a branch
+     * @param number the flags of a leaf element, or the child page of a branch element
+     * @param value empty in a branch element
      */
     record Element(long number, byte[] key, byte[] value) {
         int bytes() {
@@ -40,7 +40,7 @@ final class BoltPage {
         return elements.getFirst().key;
     }
 
-    /** Whether another element still fits one page of the file. */
+    /** Whether the page can take another element without needing an overflow page. */
     boolean hasRoomFor(Element element) {
         return bytes + element.bytes() <= BoltLayout.PAGE_BYTES && elements.size() < BoltLayout.MAX_COUNT;
     }
@@ -50,7 +50,7 @@ final class BoltPage {
         elements.add(element);
     }
 
-    /** Takes the last elements away into a page of their own. */
+    /** Moves the last {@code last} elements to a new page and returns it. */
     BoltPage split(int last) {
         BoltPage rest = new BoltPage(flags);
         List<Element> moved = elements.subList(elements.size() - last, elements.size());

@@ -25,7 +25,7 @@ public final class BoltReader implements AutoCloseable {
 
     private static final int MIN_PAGE_BYTES = 512;
     private static final int MAX_PAGE_BYTES = 1 << 20;
-    /** Far more levels than a tree in any file can have. */
+    /** Maximum tree depth, far more than any valid file has. */
     private static final int MAX_DEPTH = 64;
 
     private final Arena arena = Arena.ofShared();
@@ -34,7 +34,7 @@ public final class BoltReader implements AutoCloseable {
     private final BitSet visited = new BitSet();
     private final Map<String, ByteBuffer> buckets = new TreeMap<>();
 
-    /** Receives entries; key and value are read-only, and no more than views of the file while it is open. */
+    /** Receives entries. Key and value are read-only views of the file and are valid only while it is open. */
     @FunctionalInterface
     public interface Visitor {
         void accept(ByteBuffer key, ByteBuffer value) throws IOException;
@@ -65,7 +65,7 @@ public final class BoltReader implements AutoCloseable {
 
     private BoltMeta meta() throws CorruptBoltException {
         BoltMeta newest = metaAt(0);
-        // Were the first page not whole, the size of pages would not be known.
+        // Try every page size: if the first meta page is corrupt, the offset of the second is unknown.
         for (int bytes = MIN_PAGE_BYTES; bytes <= MAX_PAGE_BYTES; bytes *= 2) {
             BoltMeta second = metaAt(bytes);
             if (second != null && second.pageBytes() == bytes
@@ -102,7 +102,7 @@ public final class BoltReader implements AutoCloseable {
         return buckets.keySet();
     }
 
-    /** Hands over a bucket's entries in order; none if there is no such bucket. */
+    /** Visits a bucket's entries in key order. Does nothing if the bucket does not exist. */
     public void visit(String name, Visitor visitor) throws IOException {
         ByteBuffer bucket = buckets.get(name);
         if (bucket == null) {

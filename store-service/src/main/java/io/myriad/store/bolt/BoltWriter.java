@@ -24,7 +24,7 @@ public final class BoltWriter {
     private byte[] lastKey = NOTHING;
     private @Nullable BucketTree bucket;
 
-    /** @param file empty; it is the caller's to close */
+    /** @param file an empty file; the caller closes it */
     public BoltWriter(FileChannel file) {
         this.file = file;
         this.pages = new PageSequence(file);
@@ -39,7 +39,7 @@ public final class BoltWriter {
         bucket = new BucketTree(pages);
     }
 
-    /** Adds the next entry of the bucket. The arrays are kept for a while. */
+    /** Adds the next entry to the current bucket. The arrays are retained until their page is written. */
     public void put(byte[] key, byte[] value) throws IOException {
         if (bucket == null) {
             throw new IllegalStateException("key without a bucket");
@@ -63,12 +63,12 @@ public final class BoltWriter {
         }
     }
 
-    /** Makes the file a database. */
+    /** Writes the remaining pages and the meta pages, which makes the file a valid database. */
     public void finish() throws IOException {
         endBucket();
         long root = buckets.finish();
         pages.flush();
-        // The page of the newer transaction is the one whose number is the transaction's lowest bit.
+        // bbolt selects the meta page by the lowest bit of the transaction ID.
         for (long page = 0; page < BoltMeta.PAGES; page++) {
             ByteBuffer meta = new BoltMeta(BoltLayout.PAGE_BYTES, root, pages.next(), BoltMeta.PAGES + page)
                     .encode(page);

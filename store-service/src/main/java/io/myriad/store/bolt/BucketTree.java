@@ -11,12 +11,12 @@ import java.util.List;
 final class BucketTree {
 
     private static final byte[] NOTHING = new byte[0];
-    /** bbolt takes for granted that a branch page has as many children. */
+    /** bbolt assumes that a branch page has at least this many children. */
     private static final int MIN_CHILDREN = 2;
 
     private final PageSequence pages;
     private BoltPage leaf = new BoltPage(BoltLayout.LEAF);
-    /** From the leaves' parents up. */
+    /** The current branch page of each level, starting with the level above the leaves. */
     private final List<BoltPage> branches = new ArrayList<>();
 
     BucketTree(PageSequence pages) {
@@ -41,13 +41,13 @@ final class BucketTree {
         boolean full = !branch.hasRoomFor(element);
         branch.add(element);
         if (full && branch.count() >= 2 * MIN_CHILDREN) {
-            // So that the level's last page has enough of them whenever the entries end.
+            // Carry over some children, so that the level's last page has the minimum even if no more entries follow.
             branches.set(level, branch.split(MIN_CHILDREN));
             addChild(level + 1, branch);
         }
     }
 
-    /** Writes what is left, and returns the root page. */
+    /** Writes the remaining pages and returns the root page. */
     long finish() throws IOException {
         if (branches.isEmpty()) {
             return pages.append(leaf);

@@ -19,7 +19,7 @@ final class PageSequence {
         this.file = file;
     }
 
-    /** The number that the next page gets. */
+    /** Returns the ID of the next page. */
     long next() {
         return next;
     }

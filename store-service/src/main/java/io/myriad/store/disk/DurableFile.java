@@ -20,18 +20,18 @@ public final class DurableFile {
 
     private DurableFile() {}
 
-    /** Writes what a file is to hold. */
+    /** Writes the content of a file. */
     @FunctionalInterface
     public interface Writer {
         void write(FileChannel file) throws IOException;
     }
 
-    /** The name under which something is made before it takes its own. */
+    /** Returns the temporary path under which a file or directory is written before it is renamed. */
     public static Path madeAs(Path file) {
         return file.resolveSibling(file.getFileName() + MADE);
     }
 
-    /** Puts content in a file's place; it is on the disk when this returns. */
+    /** Atomically creates or replaces a file with the given content, and syncs it to disk. */
     public static void replace(Path file, byte[] content) throws IOException {
         replace(file, channel -> {
             for (ByteBuffer rest = ByteBuffer.wrap(content); rest.hasRemaining();) {
@@ -40,7 +40,7 @@ public final class DurableFile {
         });
     }
 
-    /** Puts what a writer writes in a file's place; it is on the disk when this returns. */
+    /** Atomically creates or replaces a file with the writer's output, and syncs it to disk. */
     public static void replace(Path file, Writer writer) throws IOException {
         Path made = madeAs(file);
         try (FileChannel channel = OwnerOnly.open(made, Set.of(StandardOpenOption.CREATE,
@@ -51,13 +51,16 @@ public final class DurableFile {
         appear(file);
     }
 
-    /** Gives what was made its own name, in the place of a file that has it; the name is on the disk when this returns. */
+    /**
+     * Renames the temporary file or directory to its final name, replacing an existing file, and syncs the rename to
+     * disk.
+     */
     public static void appear(Path file) throws IOException {
         Files.move(madeAs(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
 
-    /** Brings a file's content, or a directory's names, to the disk. */
+    /** Syncs the content of a file, or the entries of a directory, to disk. */
     public static void force(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             file.force(true);

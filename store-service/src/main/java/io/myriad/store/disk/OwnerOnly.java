@@ -29,7 +29,7 @@ public final class OwnerOnly {
 
     private OwnerOnly() {}
 
-    /** Opens a file, which only its owner may read if this makes it. */
+    /** Opens a file. If this creates the file, only its owner can read it. */
     public static FileChannel open(Path file, Set<? extends OpenOption> options) throws IOException {
         return FileChannel.open(file, options, attributes(FILE));
     }
@@ -40,7 +40,7 @@ public final class OwnerOnly {
                 : new FileAttribute<?>[0];
     }
 
-    /** Makes a directory, unless it is there. */
+    /** Creates a directory unless it exists. */
     public static void create(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
@@ -48,12 +48,14 @@ public final class OwnerOnly {
         }
     }
 
-    /** Takes from others what they may do with a file or directory. Where that is not permitted a warning says so. */
+    /**
+     * Removes the permissions of group and others from a file or directory. Logs a warning if that is not permitted.
+     */
     public static void restrict(Path path) throws IOException {
         restrict(path, Files.isDirectory(path) ? DIRECTORY : FILE);
     }
 
-    /** The same for a directory and all that is in it. */
+    /** Removes the permissions of group and others from a directory, recursively. */
     public static void restrictAll(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
             for (Path each : all.filter(Files::exists).toList()) {

@@ -1,8 +1,8 @@
 package io.myriad.store.failpoint;
 
 /**
- * The failpoints of a member, named like the {@code gofail} comments in etcd's sources (v3.7), so that tests made for
- * etcd find them.
+ * The failpoints of a member, named like the {@code gofail} comments in etcd's sources (v3.7), so that etcd's tests can
+ * use them.
  */
 public enum Failpoint {
 
@@ -18,7 +18,7 @@ public enum Failpoint {
     RAFT_BEFORE_APPLY_SNAP("raftBeforeApplySnap"),
     RAFT_AFTER_APPLY_SNAP("raftAfterApplySnap"),
     RAFT_AFTER_WAL_RELEASE("raftAfterWALRelease"),
-    /** Spelled so by etcd. */
+    /** The misspelling is etcd's. */
     RAFT_BEFORE_WAL_SAVE_SNAPSHOT("raftBeforeWALSaveSnaphot"),
     APPLY_BEFORE_OPEN_SNAPSHOT("applyBeforeOpenSnapshot"),
     APPLY_AFTER_OPEN_SNAPSHOT("applyAfterOpenSnapshot"),
@@ -53,19 +53,21 @@ public enum Failpoint {
         this.text = text;
     }
 
-    /** etcd's name. */
+    /** Returns the failpoint's name in etcd. */
     public String text() {
         return text;
     }
 
-    /** This moment has come. */
+    /** Triggers the failpoint if it is enabled. */
     public void hit() {
         if (Failpoints.ENABLED) {
             Failpoints.PROCESS.reached(this);
         }
     }
 
-    /** This moment has come; whether what comes next is to be left out, which is what {@code return} asks for. */
+    /**
+     * Triggers the failpoint if it is enabled; returns whether its action is {@code return}, which skips the next step.
+     */
     public boolean leavesOut() {
         return Failpoints.ENABLED && Failpoints.PROCESS.reached(this);
     }

@@ -13,10 +13,12 @@ import com.sun.net.httpserver.HttpServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets failpoints over HTTP, as gofail does, status codes included: {@code GET /} lists them, {@code GET}, {@code PUT} and {@code DELETE /NAME} are about one of them,
- * {@code GET /NAME/count} says how often something was done there, {@code PUT /failpoints} sets several. Listens on this machine only: who can ask can end the process.
+ * Controls failpoints over HTTP, with the routes and status codes of gofail: {@code GET /} lists them; {@code GET},
+ * {@code PUT} and {@code DELETE /NAME} read, set and disable one; {@code GET /NAME/count} returns how often it has
+ * fired; {@code PUT /failpoints} sets several. It listens only on loopback, because any client can terminate the
+ * process.
  *
- * <p>The protocol is that of {@code runtime/http.go} of go.etcd.io/gofail.
+ * <p>The protocol follows {@code runtime/http.go} of go.etcd.io/gofail.
  */
 final class FailpointServer implements AutoCloseable {
 
@@ -42,7 +44,7 @@ final class FailpointServer implements AutoCloseable {
             HttpServer server = HttpServer.create(loopback(address), 0);
             FailpointServer started = new FailpointServer(server, failpoints);
             server.createContext("/", started::handle);
-            // A thread of its own: the one of the server does not keep the process alive if its creator is a daemon.
+            // Start from a daemon thread: the server's thread inherits that and does not keep the process alive.
             Thread.ofPlatform().name("store-failpoints").daemon().start(server::start);
             return started;
         } catch (IOException e) {
@@ -62,7 +64,7 @@ final class FailpointServer implements AutoCloseable {
                 }
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new IllegalArgumentException("invalid value \"" + address + "\" for " + Failpoints.ADDRESS_VARIABLE
                 + ": expected HOST:PORT with a loopback host such as 127.0.0.1");

@@ -10,10 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to happen at a failpoint, in the language of gofail, which has it from FreeBSD's fail(9): terms behind one another, divided by {@code ->}, of which the
- * first that is not held back by its modifiers counts. {@code 3*sleep(100)->1*panic} sleeps three times and then dies.
+ * The actions of a failpoint in gofail's term syntax, which derives from FreeBSD's fail(9): a list of terms separated
+ * by {@code ->}, of which the first whose modifiers allow it is executed. {@code 3*sleep(100)->1*panic} sleeps three
+ * times and then panics.
  *
- * <p>gofail takes a percentage only with a point in it ({@code 50.0%}); here {@code 50%} is one too. What gofail takes and then does not do (a sleep without a time) is refused.
+ * <p>gofail accepts a percentage only with a decimal point ({@code 50.0%}); this also accepts {@code 50%}. Terms that
+ * gofail accepts but ignores, such as a sleep without a duration, are rejected.
  */
 final class FailpointTerms {
 
@@ -44,7 +46,7 @@ final class FailpointTerms {
     private record Term(List<Modifier> modifiers, Action action) {}
 
     private sealed interface Modifier {
-        /** @param p in percent */
+        /** @param p the probability in percent */
         record Probability(double p) implements Modifier {}
 
         final class Count implements Modifier {
@@ -62,7 +64,7 @@ final class FailpointTerms {
         this.random = random;
     }
 
-    /** @throws IllegalArgumentException if that is not understood */
+    /** @throws IllegalArgumentException if the terms are invalid */
     static FailpointTerms parse(String text, DoubleSupplier random) {
         List<Term> chain = new ArrayList<>();
         for (String each : text.split("->", -1)) {
@@ -101,7 +103,7 @@ final class FailpointTerms {
         };
     }
 
-    /** A number of milliseconds, or a duration as Go writes it, in quotes. */
+    /** Parses a number of milliseconds, or a quoted Go duration. */
     private static long nanos(String value) {
         if (!value.startsWith("\"")) {
             try {
@@ -133,7 +135,7 @@ final class FailpointTerms {
         };
     }
 
-    /** The failpoint was reached: what is to be done; null for nothing. */
+    /** Evaluates the terms for one hit of the failpoint; returns the action to execute, or null for none. */
     synchronized @Nullable Action next() {
         for (Term term : chain) {
             if (isAllowed(term)) {
@@ -157,12 +159,12 @@ final class FailpointTerms {
         return true;
     }
 
-    /** How often something was done. */
+    /** Returns how often an action was executed. */
     synchronized int count() {
         return count;
     }
 
-    /** As it was written. */
+    /** Returns the original text of the terms. */
     @Override
     public String toString() {
         return text;

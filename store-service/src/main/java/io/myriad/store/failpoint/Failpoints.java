@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Failpoints {
 
-    /** The address at which failpoints can be set while the process runs. */
+    /** Environment variable with the address of the HTTP endpoint that sets failpoints at run time. */
     static final String ADDRESS_VARIABLE = "GOFAIL_HTTP";
-    /** Failpoints that are set from the start. */
+    /** Environment variable with the failpoints to enable at startup. */
     static final String TERMS_VARIABLE = "GOFAIL_FAILPOINTS";
     /** Exit code of a Go program that panics. */
     private static final int PANIC_EXIT = 2;
@@ -34,7 +34,7 @@ public final class Failpoints {
     /** Held while responding to a request, so that a client that triggers a panic gets its response first. */
     private final ReentrantLock answering = new ReentrantLock();
 
-    /** @param death ends the process */
+    /** @param death terminates the process */
     Failpoints(Consumer<Failpoint> death) {
         this.death = death;
     }
@@ -44,9 +44,10 @@ public final class Failpoints {
     }
 
     /**
-     * Sets what the environment says and listens where it says; once in a process, however many stores it holds.
+     * Enables the failpoints and the HTTP endpoint that the environment variables specify. Runs once per process, even
+     * if it has several stores.
      *
-     * @throws IllegalArgumentException with a message for the user, if what it says is wrong
+     * @throws IllegalArgumentException with a message for the user, if a variable is invalid
      */
     public static synchronized void start() {
         if (ENABLED && !started) {
@@ -58,7 +59,7 @@ public final class Failpoints {
         }
     }
 
-    /** As kill -9: nothing is closed, nothing is written any more. */
+    /** Halts the process like {@code kill -9}, without closing or flushing anything. */
     private static void die(Failpoint failpoint) {
         System.err.println("failpoint panic: " + failpoint.text());
         Runtime.getRuntime().halt(PANIC_EXIT);
@@ -68,7 +69,7 @@ public final class Failpoints {
         return answering;
     }
 
-    /** Sets {@code NAME=TERMS;NAME=TERMS}. */
+    /** Sets several failpoints from a list of the form {@code NAME=TERMS;NAME=TERMS}. */
     void setAll(String all) {
         for (String each : all.split(";")) {
             if (!each.isEmpty()) {
@@ -95,7 +96,7 @@ public final class Failpoints {
                 FailpointTerms.parse(text, () -> ThreadLocalRandom.current().nextDouble()));
     }
 
-    /** Returns whether it was set. */
+    /** Disables a failpoint; returns whether it was enabled. */
     boolean clear(Failpoint failpoint) {
         return terms.getAndSet(failpoint.ordinal(), null) != null;
     }
@@ -106,7 +107,7 @@ public final class Failpoints {
         return terms.get(failpoint.ordinal());
     }
 
-    /** Does what is to be done there; returns whether what comes next is to be left out. */
+    /** Executes the failpoint's next action; returns whether the caller must skip its next step. */
     boolean reached(Failpoint failpoint) {
         FailpointTerms here = terms.get(failpoint.ordinal());
         FailpointTerms.Action action = here == null ? null : here.next();

@@ -25,7 +25,7 @@ final class CallOutput implements Http2RemoteFlowController.FlowControlled, Runn
         this.end = end;
     }
 
-    /** Gets in line, on the event loop. */
+    /** Enqueues this output on its call. Runs on the event loop. */
     @Override
     public void run() {
         call.enqueue(this);
@@ -66,7 +66,7 @@ final class CallOutput implements Http2RemoteFlowController.FlowControlled, Runn
 
     @Override
     public void error(@Nullable ChannelHandlerContext context, Throwable cause) {
-        // The stream was closed before its time, of which the call hears from the connection.
+        // The stream was closed early. The connection notifies the call.
     }
 
     @Override

@@ -30,21 +30,24 @@ final class FrameBuffer extends ChannelOutboundHandlerAdapter {
 
     private static final int PING_BYTES = FRAME_HEADER_BYTES + 8;
     private static final int ANSWER = new Http2Flags().ack(true).value();
-    /** How long the answer to a ping waits for company. Go's clients send one with nearly every request, to measure; a write to a socket costs as much as a call. */
+    /**
+     * Maximum delay of a ping acknowledgement, so that it can share a socket write with a response. Go clients send a
+     * bandwidth-estimation ping with nearly every request, and a socket write costs as much as a call.
+     */
     private static final int PING_DELAY_MILLIS = 20;
 
     private final Http2HeadersEncoder encoder;
     private ByteBuf frames = Unpooled.EMPTY_BUFFER;
-    /** Whether there is something that must not wait. */
+    /** Whether the buffer has a frame that must not be delayed. */
     private boolean urgent;
     private boolean timed;
 
-    /** @param encoder that of the codec: it knows what the client's table of headers holds */
+    /** @param encoder the codec's header encoder, whose HPACK table is in sync with the client's */
     FrameBuffer(Http2HeadersEncoder encoder) {
         this.encoder = encoder;
     }
 
-    /** Adds a HEADERS frame. The headers are few and short: they have to fit into one. */
+    /** Adds a HEADERS frame. The headers must fit into a single frame. */
     void headers(ChannelHandlerContext context, int stream, Http2Headers headers, boolean last) throws Http2Exception {
         urgent = true;
         ByteBuf target = room(context, FRAME_HEADER_BYTES);

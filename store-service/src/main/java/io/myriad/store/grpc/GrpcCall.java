@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GrpcCall<Q, A> extends ServerCall<Q, A> {
 
-    /** Bytes that may wait in a stream before it says that it is not ready, unless its method wants it otherwise. */
+    /** Default number of queued bytes at which a stream stops being ready. A service method can override it. */
     static final int READY_BYTES = 32 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
@@ -48,12 +48,15 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     private final RequestReader requests;
     private final boolean answersOnce;
 
-    // Of the thread that answers.
+    // Accessed by the responding thread.
     private @Nullable Http2Headers head;
     private @Nullable MessageCursor answer;
     private boolean begun;
     private boolean closed;
-    /** Once an answer came from another thread, all that follows takes the same way, in order. */
+    /**
+     * Whether a response was sent from outside the event loop. All later output is then submitted to the event loop
+     * too, to keep its order.
+     */
     private boolean away;
     private int readyBytes = READY_BYTES;
     private Status outcome = Status.UNKNOWN;
@@ -61,10 +64,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     private final AtomicInteger waitingBytes = new AtomicInteger();
     private volatile boolean cancelled;
 
-    // The event loop.
+    // Accessed on the event loop.
     private Listener<Q> listener = new Listener<>() {};
     private int requested;
-    /** Bytes that the client must not send anew yet. */
+    /** Received bytes that have not been returned to the client's flow-control window yet. */
     private int heldBytes;
     private boolean delivering;
     private boolean halfClosed;
@@ -91,9 +94,9 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         return stream;
     }
 
-    // ---- what the client does, on the event loop --------------------------------------------------------------------
+    // ---- inbound, on the event loop ----
 
-    /** Calls the method. */
+    /** Starts the call by invoking the service method's handler. */
     void start(Metadata metadata) {
         if (context.getDeadline() != null) {
             context.addListener(ended -> {
@@ -108,7 +111,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         });
     }
 
-    /** Takes what the client sent; returns how many bytes more it may send. */
+    /** Handles request data from the client; returns the bytes to add to its flow-control window. */
     int received(ByteBuf data, boolean last) {
         if (over) {
             return data.readableBytes();
@@ -122,14 +125,15 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         return taken();
     }
 
-    /** The client sends no more. */
+    /** Handles the client's half-close: no more request messages will arrive. */
     void halfClosed() {
         halfClosed = true;
         deliver(this::deliverRequests);
     }
 
     private int taken() {
-        // A message that is wanted must be able to come as a whole, however small the window is.
+        // Keep the window open while a message is requested, so that it can arrive even if it is larger than the
+        // window.
         int held = requested > 0 || over ? 0 : Math.min(heldBytes, requests.waitingBytes());
         int taken = heldBytes - held;
         heldBytes = held;
@@ -155,7 +159,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    /** Something that tells the listener. */
+    /** An invocation of the call's listener. */
     @FunctionalInterface
     private interface Delivery {
         void run() throws StatusException;
@@ -180,7 +184,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    /** The stream is no more: its end was sent, or its client has gone. */
+    /** Handles the closing of the stream, after the trailers were sent or the client disconnected. */
     void streamClosed() {
         requests.release();
         cancel(Status.CANCELLED);
@@ -204,7 +208,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         tracer.streamClosed(why);
     }
 
-    /** Ends the call without its method: with a status if nothing was sent yet. */
+    /**
+     * Cancels the call from the transport. Responds with the status if nothing was sent yet; otherwise resets the
+     * stream.
+     */
     private void abort(Status status) {
         if (over) {
             return;
@@ -218,7 +225,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    // ---- what the method answers, on any thread ----------------------------------------------------------------------
+    // ---- ServerCall methods, called by the service on any thread ----
 
     @Override
     public void request(int count) {
@@ -309,9 +316,9 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public MethodDescriptor<Q, A> getMethodDescriptor() { return method.getMethodDescriptor(); }
 
-    // ---- how it goes out, on the event loop --------------------------------------------------------------------------
+    // ---- outbound, on the event loop ----
 
-    /** Puts an answer behind those that the client has not taken yet. */
+    /** Queues output in the flow controller, after the stream's earlier output. */
     void enqueue(CallOutput output) {
         if (!over) {
             sending = true;
@@ -319,19 +326,19 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    /** So many bytes of messages went to the socket. */
+    /** Records that message bytes were written to the socket. */
     void sent(int bytes) {
         tracer.outboundWireSize(bytes);
         if (!answersOnce) {
             int before = waitingBytes.getAndAdd(-bytes);
             if (before >= readyBytes && before - bytes < readyBytes) {
-                // Not at once: the flow controller is busy, and who is ready may send.
+                // Deferred, because the listener may send from onReady while the flow controller is still writing.
                 connection.execute(() -> deliver(listener::onReady));
             }
         }
     }
 
-    /** The end of the answer went to the socket. */
+    /** Records that the trailers were written to the socket. */
     void ended() {
         if (!over) {
             over = true;

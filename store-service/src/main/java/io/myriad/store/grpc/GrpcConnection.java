@@ -71,7 +71,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         this.loop = channel.eventLoop();
         this.attributes = attributes(channel);
         this.flow = encoder.flowController();
-        // Netty's encoder of headers is its own configuration. There must not be a second: each has a table that the client follows.
+        // Netty's headers encoder is its own configuration object. It must be shared: the client tracks a single HPACK
+        // table.
         this.frames = new FrameBuffer((Http2HeadersEncoder) encoder.configuration().headersConfiguration());
         this.pings = new PingLimit(server.settings().pingMillis(), System::nanoTime);
         this.callKey = connection().newKey();
@@ -103,7 +104,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         return attributes.build();
     }
 
-    /** Sets Netty's codec up. */
+    /** Configures Netty's HTTP/2 codec. */
     private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<GrpcConnection, Builder> {
         private final GrpcServer server;
         private final Channel channel;
@@ -119,7 +120,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
             Http2Connection connection = new DefaultHttp2Connection(true);
             connection.remote().flowController(
                     new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
-            // A call whose requests are not taken must not hold up the others.
+            // A call that does not consume its requests must not exhaust the connection's window for other calls.
             connection.local().flowController(new DefaultHttp2LocalFlowController(connection,
                     DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
             connection(connection);
@@ -150,7 +151,10 @@ final class GrpcConnection extends Http2ConnectionHandler {
         return loop.inEventLoop();
     }
 
-    /** Runs a task on the event loop, from any thread; not at all when the server has ended, and its calls with it. */
+    /**
+     * Runs a task on the event loop. Thread-safe. The task is dropped if the server, and with it all calls, has shut
+     * down.
+     */
     void execute(Runnable task) {
         try {
             loop.execute(task);
@@ -170,9 +174,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
                 server.settings().windowBytes() - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
     }
 
-    // ---- out --------------------------------------------------------------------------------------------------------
+    // ---- outbound ----
 
-    /** Lets the flow controller send something, in order with what the stream sent before. */
+    /** Queues output in the flow controller, after the stream's earlier output. */
     void send(Http2Stream stream, Http2RemoteFlowController.FlowControlled output) {
         flow.addFlowControlled(stream, output);
         flushSoon();
@@ -206,10 +210,10 @@ final class GrpcConnection extends Http2ConnectionHandler {
                 encoder().configuration().frameSizePolicy().maxFrameSize());
     }
 
-    /** The server has said all on a stream. A client that has not must not go on. */
+    /** Closes the server's side of a stream, and resets the stream if the client is still sending. */
     void end(Http2Stream stream) {
         boolean clientGoesOn = stream.state().remoteSideOpen();
-        // A connection that waits to be closed is closed with its last stream, so that has to be on the socket.
+        // After GOAWAY the connection closes with its last stream, so wait until the stream's output is written.
         closeStreamLocal(stream, connection().goAwaySent()
                 ? context().write(Unpooled.EMPTY_BUFFER)
                 : context().newSucceededFuture());
@@ -218,7 +222,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         }
     }
 
-    /** Breaks a stream off. */
+    /** Aborts a stream with RST_STREAM. */
     void reset(Http2Stream stream) {
         reset(stream, Http2Error.CANCEL);
     }
@@ -228,7 +232,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         flushSoon();
     }
 
-    /** The client may send so many bytes more. */
+    /** Returns consumed bytes to the client's flow-control window. */
     void taken(Http2Stream stream, int bytes) {
         try {
             if (decoder().flowController().consumeBytes(stream, bytes)) {
@@ -239,7 +243,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         }
     }
 
-    // ---- in ---------------------------------------------------------------------------------------------------------
+    // ---- inbound ----
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
@@ -253,7 +257,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         super.channelReadComplete(context);
     }
 
-    /** Nothing has come for long: asks whether the client is still there. */
+    /** Sends a keepalive ping when the connection has been idle. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event instanceof IdleStateEvent) {
@@ -268,7 +272,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         if (Http2CodecUtil.getEmbeddedHttp2Exception(cause) != null) {
             super.exceptionCaught(context, cause);
         } else {
-            context.close(); // a broken connection: there is nobody to tell
+            context.close(); // the connection is broken, so GOAWAY cannot be sent
         }
     }
 
@@ -294,7 +298,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         @Override
         public void onPingRead(ChannelHandlerContext context, long data) {
             if (!pings.admits(connection().numActiveStreams() > 0)) {
-                // Which closes the connection.
+                // A GOAWAY with an error code also closes the connection.
                 goAway(context, connection().remote().lastStreamCreated(), Http2Error.ENHANCE_YOUR_CALM.code(),
                         ByteBufUtil.writeAscii(context.alloc(), "too_many_pings"), context.newPromise());
             }
@@ -356,7 +360,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
                         Deadline.after(HeaderFields.timeoutNanos(timeout), TimeUnit.NANOSECONDS), loop);
     }
 
-    /** Answers what is no call of ours. */
+    /** Rejects a request that is not a valid call of a known gRPC method. */
     private void refuse(Http2Stream stream, HttpResponseStatus http, Status status, boolean last) {
         Metadata metadata = new Metadata();
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {

@@ -19,7 +19,7 @@ public final class GrpcServer {
 
     private final GrpcSettings settings;
     private final ServerStreamTracer.Factory tracers;
-    /** By path, {@code /SERVICE/METHOD}. */
+    /** The service methods by path, {@code /SERVICE/METHOD}. */
     private final Map<CharSequence, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
     /** @param tracers notified of calls to existing methods */
@@ -34,7 +34,10 @@ public final class GrpcServer {
         }
     }
 
-    /** Speaks gRPC behind a handler; the next bytes that come are the beginning of HTTP/2. On the connection's event loop. */
+    /**
+     * Adds the gRPC handlers to the pipeline after the given handler. The next inbound bytes must be the HTTP/2
+     * preface. Call it on the connection's event loop.
+     */
     public void addAfter(ChannelHandlerContext context) {
         GrpcConnection connection = GrpcConnection.create(this, context.channel());
         context.pipeline().addAfter(context.name(), null, connection).addAfter(context.name(), null,
@@ -49,7 +52,7 @@ public final class GrpcServer {
         return tracers;
     }
 
-    /** The method of a path, null if there is none. */
+    /** Returns the service method for a path, or null if it is unknown. */
     @Nullable
     ServerMethodDefinition<?, ?> method(CharSequence path) {
         return methods.get(path);

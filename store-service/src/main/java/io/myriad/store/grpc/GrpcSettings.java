@@ -1,17 +1,17 @@
 package io.myriad.store.grpc;
 
 /**
- * What clients may take of a server.
+ * Limits of the gRPC server.
  *
- * @param maxMessageBytes largest request, also when it comes compressed
- * @param maxHeaderBytes largest head of a call
- * @param windowBytes what a connection and each of its calls may send that was not taken yet
- * @param maxCalls concurrent calls of a connection
- * @param maxResets calls of a connection that may be reset within {@code resetSeconds}
- * @param resetSeconds see there
- * @param pingMillis how often a client may ask whether the server is still there; 0: as gRPC has it, every five minutes and while there
- *     are calls
- * @param graceMillis how long calls may take to end when their connection is closed
+ * @param maxMessageBytes maximum size of a request message, also after decompression
+ * @param maxHeaderBytes maximum size of a call's headers
+ * @param windowBytes HTTP/2 flow-control window of a connection and of each of its streams
+ * @param maxCalls maximum number of concurrent streams per connection
+ * @param maxResets maximum number of stream resets per connection within {@code resetSeconds}
+ * @param resetSeconds the period for {@code maxResets}
+ * @param pingMillis minimum interval between a client's keepalive pings; 0 for gRPC's default of five minutes, and only
+ *         while there are calls
+ * @param graceMillis time that calls get to finish when their connection is shut down
  */
 public record GrpcSettings(int maxMessageBytes, int maxHeaderBytes, int windowBytes, int maxCalls, int maxResets,
         int resetSeconds, long pingMillis, long graceMillis) {}

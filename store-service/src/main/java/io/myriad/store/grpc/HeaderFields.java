@@ -35,10 +35,10 @@ final class HeaderFields {
     /** The response headers. */
     static final Http2Headers RESPONSE = ReadOnlyHttp2Headers.serverHeaders(false,
             HttpResponseStatus.OK.codeAsText(), HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE);
-    /** The trailers. */
+    /** The trailers of a successful call. */
     static final Http2Headers SUCCESS = ReadOnlyHttp2Headers.trailers(false, STATUS, AsciiString.cached("0"));
 
-    /** Fields used by the protocol and not by callers. */
+    /** Headers that are reserved by the protocol and are not call metadata. */
     private static final Set<CharSequence> OF_THE_PROTOCOL = Set.of(HttpHeaderNames.CONTENT_TYPE, HttpHeaderNames.TE,
             HttpHeaderNames.USER_AGENT, HttpHeaderNames.HOST, HttpHeaderNames.CONTENT_LENGTH, TIMEOUT, ENCODING,
             ACCEPTED_ENCODING);
@@ -63,7 +63,7 @@ final class HeaderFields {
             try {
                 add(metadata, name.toString(), field.getValue().toString());
             } catch (IllegalArgumentException e) {
-                // No name, or no Base64.
+                // Skip a header with an invalid name or invalid Base64.
             }
         }
         return metadata;
@@ -80,21 +80,21 @@ final class HeaderFields {
         }
     }
 
-    /** The head of an answer. */
+    /** Returns the response headers with the given metadata. */
     static Http2Headers response(Metadata metadata) {
         return metadata.keys().isEmpty()
                 ? RESPONSE
                 : with(metadata, http(HttpResponseStatus.OK));
     }
 
-    /** The end of an answer whose head was sent. */
+    /** Returns the trailers of a response whose headers were already sent. */
     static Http2Headers trailers(Status status, Metadata metadata) {
         return status.isOk() && metadata.keys().isEmpty()
                 ? SUCCESS
                 : with(metadata, with(status, new DefaultHttp2Headers(false)));
     }
 
-    /** An answer that is nothing but its end. */
+    /** Returns a Trailers-Only response, which has no separate headers and no message. */
     static Http2Headers trailersOnly(HttpResponseStatus http, Status status, Metadata metadata) {
         return with(metadata, with(status, http(http)));
     }
@@ -146,7 +146,10 @@ final class HeaderFields {
         return AsciiString.of(encoded);
     }
 
-    /** The nanoseconds that a call may take: a number of at most eight digits, and a unit. Throws {@link IllegalArgumentException}. */
+    /**
+     * Parses a {@code grpc-timeout} header (at most eight digits and a unit) to nanoseconds. Throws
+     * {@link IllegalArgumentException} if it is invalid.
+     */
     static long timeoutNanos(CharSequence text) {
         int digits = text.length() - 1;
         if (digits < 1 || digits > 8) {

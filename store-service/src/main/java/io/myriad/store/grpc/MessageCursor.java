@@ -22,12 +22,12 @@ final class MessageCursor {
         this.remaining = Math.addExact(PREFIX_BYTES, size);
     }
 
-    /** Bytes that were not taken yet. */
+    /** Returns the number of unread bytes. */
     int remaining() {
         return remaining;
     }
 
-    /** Takes that many bytes, at most {@link #remaining}. */
+    /** Copies the next {@code length} bytes, which must not exceed {@link #remaining}. */
     void copyTo(ByteBuf target, int length) {
         remaining -= length;
         for (int left = length; left > 0;) {

@@ -23,7 +23,7 @@ public final class MessageStream extends InputStream implements KnownLength {
         this.remaining = message.size();
     }
 
-    /** The message of any marshaller's stream. */
+    /** Converts the stream of any marshaller to a message. */
     static WireMessage messageOf(InputStream stream) throws IOException {
         return stream instanceof MessageStream own ? own.message : WireMessage.of(stream.readAllBytes());
     }

@@ -21,14 +21,17 @@ final class PingLimit {
     private boolean any;
     private int tooMany;
 
-    /** @param pingMillis the shortest time between two pings; 0: as gRPC has it, five minutes, and two hours without calls */
+    /**
+     * @param pingMillis minimum interval between pings; 0 for gRPC's default of five minutes, or two hours without
+     *         active calls
+     */
     PingLimit(long pingMillis, LongSupplier nanoTime) {
         this.leastNanos = pingMillis > 0 ? TimeUnit.MILLISECONDS.toNanos(pingMillis) : USUAL_NANOS;
         this.leastWithoutCallsNanos = pingMillis > 0 ? leastNanos : WITHOUT_CALLS_NANOS;
         this.nanoTime = nanoTime;
     }
 
-    /** A ping came; false if its client has to go. */
+    /** Records a ping; returns false if the client has sent too many and must be disconnected. */
     boolean admits(boolean calls) {
         long now = nanoTime.getAsLong();
         if (any && now - last < (calls ? leastNanos : leastWithoutCallsNanos)) {
@@ -39,7 +42,7 @@ final class PingLimit {
         return true;
     }
 
-    /** The server sends something. */
+    /** Resets the count of excess pings. Called when the server sends a response. */
     void forget() {
         any = false;
         tooMany = 0;

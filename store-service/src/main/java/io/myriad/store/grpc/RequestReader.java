@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestReader {
 
-    /** Whether it is compressed, and its length. */
+    /** Size of the gRPC message prefix: compressed flag and length. */
     private static final int PREFIX_BYTES = 5;
 
     private final int maxBytes;
@@ -32,14 +32,14 @@ final class RequestReader {
         this.gzip = gzip;
     }
 
-    /** A message where it lies, valid until the next is asked for. */
+    /** A message that is read in place. It is valid until the next message is requested. */
     private static final class Message extends ByteBufInputStream implements KnownLength {
         Message(ByteBuf buffer, int length) {
             super(buffer, length);
         }
     }
 
-    /** Takes more bytes, which stay their owner's: {@link #giveBack} has to follow. */
+    /** Adds received data without taking ownership of the buffer. The caller must call {@link #giveBack} afterwards. */
     void add(ByteBuf data) {
         if (waiting == null) {
             waiting = data;
@@ -49,7 +49,10 @@ final class RequestReader {
         }
     }
 
-    /** The next message, null if it has not come as a whole. Throws what the client is to be told if it may not come. */
+    /**
+     * Returns the next message, or null if it has not arrived completely. Throws the status for the client if the
+     * message is too large or invalid.
+     */
     @Nullable
     InputStream next() throws StatusException {
         ByteBuf from = waiting;
@@ -93,12 +96,12 @@ final class RequestReader {
                 "grpc: " + what + " larger than max (" + length + " vs. " + maxBytes + ")"));
     }
 
-    /** Bytes that were not taken yet. */
+    /** Returns the number of unread bytes. */
     int waitingBytes() {
         return waiting == null ? 0 : waiting.readableBytes();
     }
 
-    /** Keeps what is left of the bytes that were added last. */
+    /** Copies the unread part of the last added buffer, so that the caller can release it. */
     void giveBack() {
         ByteBuf rest = waiting;
         if (rest == null) {
@@ -114,7 +117,7 @@ final class RequestReader {
         }
     }
 
-    /** Nothing will be read any more. */
+    /** Releases buffered data. The reader must not be used afterwards. */
     void release() {
         if (waiting != null && !borrowed) {
             waiting.release();

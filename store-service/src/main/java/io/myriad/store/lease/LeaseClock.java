@@ -30,12 +30,12 @@ public final class LeaseClock {
     private final long checkpointIntervalNanos;
     private final List<ArrayDeque<Timer>> slots = new ArrayList<>(SLOTS);
     private final Map<Long, Timer> timers = new HashMap<>();
-    /** Those that a checkpoint is to be made of, in the order of when. */
+    /** Leases that are waiting for a checkpoint, ordered by due time. */
     private final ArrayDeque<Timer> checkpoints = new ArrayDeque<>();
     private boolean leading;
     private long term;
     private long nextTick;
-    /** Number of the last checkpoint; unique, also across changes of the leader. */
+    /** Sequence number of the last checkpoint; unique across leader changes. */
     private long lastCheckpoint = NO_CHECKPOINT;
 
     private static final class Timer {
@@ -43,9 +43,11 @@ public final class LeaseClock {
         final long ttlNanos;
         long deadlineNanos;
         boolean cancelled;
-        /** The last checkpoint that was not taken back; {@link #NO_CHECKPOINT}: there is none. */
+        /**
+         * Sequence number of the lease's last checkpoint, or {@link #NO_CHECKPOINT} if there is none or it was reset.
+         */
         long checkpoint = NO_CHECKPOINT;
-        /** When the next one is due, if there is to be one. */
+        /** The time at which the lease's next checkpoint is due, if one is scheduled. */
         long checkpointAtNanos;
         boolean awaitsCheckpoint;
 
@@ -56,12 +58,14 @@ public final class LeaseClock {
         }
     }
 
-    /** A clock that makes no checkpoints. */
+    /** Creates a clock without lease checkpoints. */
     public LeaseClock() {
         this(0);
     }
 
-    /** @param checkpointIntervalNanos after how long it is to be written down what a lease has left; 0: never */
+    /**
+     * @param checkpointIntervalNanos interval between checkpoints of a lease's remaining TTL; 0 disables checkpoints
+     */
     public LeaseClock(long checkpointIntervalNanos) {
         this.checkpointIntervalNanos = checkpointIntervalNanos;
         for (int i = 0; i < SLOTS; i++) {
@@ -70,8 +74,8 @@ public final class LeaseClock {
     }
 
     /**
-     * This member became leader of a term: every lease has what was last written down of it, or starts again with its whole time to live, since the old leader may have renewed it
-     * unseen.
+     * Starts expiring leases because this member became the leader. Each lease gets its checkpointed remaining TTL, or
+     * else its full TTL, because the old leader may have renewed it.
      */
     public synchronized void lead(Iterable<LeaseTable.Lease> leases, long leadingTerm, long nowNanos) {
         clear();
@@ -83,7 +87,7 @@ public final class LeaseClock {
         }
     }
 
-    /** This member is not leader any more: nothing expires here. */
+    /** Stops expiring leases because this member is no longer the leader. */
     public synchronized void follow() {
         clear();
         leading = false;
@@ -95,14 +99,14 @@ public final class LeaseClock {
         checkpoints.clear();
     }
 
-    /** A lease was granted. */
+    /** Starts the timer of a newly granted lease. */
     public synchronized void granted(long id, long ttlSeconds, long nowNanos) {
         if (leading) {
             add(id, ttlSeconds, 0, nowNanos);
         }
     }
 
-    /** A lease is gone. */
+    /** Removes the timer of a revoked lease. */
     public synchronized void revoked(long id) {
         Timer timer = timers.remove(id);
         if (timer != null) {
@@ -111,9 +115,9 @@ public final class LeaseClock {
     }
 
     /**
-     * Starts a lease's time again.
+     * Renews a lease to its full TTL.
      *
-     * @param takenBack the checkpoint of the lease that was taken back since it was asked for the first time; 0: none
+     * @param takenBack the lease's checkpoint that has been reset since the first attempt of this renewal; 0 for none
      */
     public synchronized Renewal renew(long id, long takenBack, long nowNanos) {
         if (!leading) {
@@ -123,7 +127,8 @@ public final class LeaseClock {
         if (timer == null || timer.deadlineNanos - nowNanos <= 0) {
             return Renewal.Gone.INSTANCE;
         }
-        // Before what was written down is taken back: a checkpoint that is made meanwhile knows of it.
+        // Extend the deadline before the checkpoint is reset, so that a checkpoint taken in between includes the
+        // renewal.
         timer.deadlineNanos = nowNanos + timer.ttlNanos;
         if (timer.checkpoint == takenBack) {
             timer.checkpoint = NO_CHECKPOINT;
@@ -134,7 +139,9 @@ public final class LeaseClock {
                 : new Renewal.Checkpointed(timer.checkpoint, term);
     }
 
-    /** Seconds until a lease runs out, rounded down; null if it is not known here or ran out. */
+    /**
+     * Returns the remaining TTL of a lease in seconds, rounded down; null if the lease is unknown here or has expired.
+     */
     public synchronized @Nullable Long remainingSeconds(long id, long nowNanos) {
         Timer timer = timers.get(id);
         if (timer == null || timer.deadlineNanos - nowNanos < 0) {
@@ -144,13 +151,16 @@ public final class LeaseClock {
     }
 
     /**
-     * Remaining times to be written to the log, valid only in one term.
+     * Remaining TTLs to be written to the Raft log, valid only in the given term.
      *
-     * @param leases none: nothing is due
+     * @param leases empty if no checkpoint is due
      */
     public record Checkpoint(long term, List<RemainingTime> leases) {}
 
-    /** The remaining times of the leases that are due for a checkpoint, at most {@code limit}; the next call returns the rest. */
+    /**
+     * The remaining times of the leases that are due for a checkpoint, at most {@code limit}; the next call returns the
+     * rest.
+     */
     public synchronized Checkpoint dueCheckpoint(long nowNanos, int limit) {
         List<RemainingTime> due = new ArrayList<>();
         while (due.size() < limit && !checkpoints.isEmpty()
@@ -179,8 +189,8 @@ public final class LeaseClock {
     }
 
     /**
-     * Leases that ran out, at most {@code limit}; the rest comes with the next call. A lease that is returned but not revoked is returned again after
-     * {@code retryNanos}.
+     * Returns at most {@code limit} expired leases; the next call returns the rest. A lease that is returned but not
+     * revoked is returned again after {@code retryNanos}.
      */
     public synchronized List<Long> expired(long nowNanos, int limit, long retryNanos) {
         List<Long> expired = new ArrayList<>();

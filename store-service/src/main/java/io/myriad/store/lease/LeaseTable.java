@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
-/** All leases and the keys attached to them. Changed by the apply thread, read by any. */
+/** All leases and the keys attached to them. Modified by the apply thread; any thread may read. */
 public final class LeaseTable {
 
     /** Maximum TTL in seconds, as in etcd. */
@@ -96,7 +96,7 @@ public final class LeaseTable {
         leases.remove(id);
     }
 
-    /** Moves a key from one lease to another; 0 is none. */
+    /** Moves a key from one lease to another; 0 means no lease. */
     public void move(byte[] key, long from, long to) {
         if (from == to) {
             return;

@@ -1,9 +1,9 @@
 package io.myriad.store.lease;
 
 /**
- * The remaining time of a lease.
+ * The remaining TTL of a lease, as stored in a lease checkpoint.
  *
- * @param leaseId number of the lease
- * @param seconds rounded up; 0: nothing is known, so that it has its whole time to live
+ * @param leaseId the lease ID
+ * @param seconds the remaining TTL, rounded up; 0 resets the checkpoint, so that the lease has its full TTL
  */
 public record RemainingTime(long leaseId, long seconds) {}

@@ -5,15 +5,16 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions that compactions have yet to clean up, in revision order. They are taken as parts of the history, so a
- * compaction costs the same however much it releases. Used by the writer; {@link #size} is thread-safe.
+ * Versions that compaction has not cleaned up yet, in revision order. They are held as ranges of the event history, so
+ * the cost of a compaction request does not depend on how many versions it releases. For the writer thread;
+ * {@link #size} is thread-safe.
  */
 final class CompactedVersions {
 
     private record Part(EventLog.View events, long begin, long end) {}
 
     private final ArrayDeque<Part> parts = new ArrayDeque<>();
-    /** How many of the first part were taken. */
+    /** Number of versions already consumed from the first range. */
     private long taken;
     private volatile long size;
 
@@ -21,7 +22,7 @@ final class CompactedVersions {
         return size;
     }
 
-    /** Adds the history from one position (inclusive) to another (exclusive). */
+    /** Adds the events from position {@code begin} (inclusive) to {@code end} (exclusive). */
     void add(EventLog.View events, long begin, long end) {
         if (begin < end) {
             parts.add(new Part(events, begin, end));
@@ -29,14 +30,14 @@ final class CompactedVersions {
         }
     }
 
-    /** The next one; null if there is none. */
+    /** Returns the next version to clean up, or null if the queue is empty. */
     @Nullable
     KeyVersion peek() {
         Part first = parts.peek();
         return first == null ? null : first.events.get(first.begin + taken);
     }
 
-    /** Takes the next one, which there is. */
+    /** Removes the next version. The queue must not be empty. */
     void remove() {
         Part first = parts.element();
         taken++;

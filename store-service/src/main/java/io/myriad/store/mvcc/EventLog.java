@@ -44,14 +44,18 @@ final class EventLog {
         return new View(chunks, firstChunk, begin, end);
     }
 
-    /** The log as it was at one moment. Positions from {@code begin} (inclusive) to {@code end} (exclusive) can be read. */
+    /**
+     * The log as it was at one moment. Positions from {@code begin} (inclusive) to {@code end} (exclusive) can be read.
+     */
     record View(KeyVersion[][] chunks, long firstChunk, long begin, long end) {
 
         KeyVersion get(long position) {
             return chunks[(int) ((position >>> CHUNK_BITS) - firstChunk)][(int) position & CHUNK_MASK];
         }
 
-        /** The position of the first event whose revision is at least {@code revision}; {@code end} if there is none. */
+        /**
+         * The position of the first event whose revision is at least {@code revision}; {@code end} if there is none.
+         */
         long positionOf(long revision) {
             long low = begin;
             long high = end;

@@ -1,28 +1,31 @@
 package io.myriad.store.mvcc;
 
 /**
- * The size of a store's versions.
+ * The size of all versions in a store.
  *
- * @param versions number of versions, history included
- * @param keyValueBytes size of their key-values
- * @param valueBytes how much of that could be evicted from memory
+ * @param versions number of versions, including history
+ * @param keyValueBytes total size of their key-values
+ * @param valueBytes the part of {@code keyValueBytes} that can be evicted from memory
  */
 public record Footprint(long versions, long keyValueBytes, long valueBytes) {
 
-    /** The objects of a version and the references to it, roughly: its own 32, an array's head and padding 20, places in the index and the history 16. */
+    /**
+     * Approximate heap overhead per version: 32 bytes for the object, 20 for the array header and padding, and 16 for
+     * its slots in the index and the history.
+     */
     private static final int VERSION_BYTES = 68;
 
-    /** Approximate size of what always is in memory. */
+    /** Returns the approximate size of the data that is never evicted from memory. */
     public long indexBytes() {
         return versions * VERSION_BYTES + keyValueBytes - valueBytes;
     }
 
-    /** Size in memory when values of the given size are evicted. */
+    /** Returns the size in memory after {@code savedBytes} of values have been evicted. */
     public long memoryBytes(long savedBytes) {
         return indexBytes() + valueBytes - savedBytes;
     }
 
-    /** Maintains a footprint while versions are added and removed. For one thread. */
+    /** Maintains a footprint while versions are added and removed. Not thread-safe. */
     static final class Sum {
         private long versions;
         private long keyValueBytes;

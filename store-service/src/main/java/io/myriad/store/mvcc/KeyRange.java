@@ -5,13 +5,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys from {@code from} (inclusive) to {@code to} (exclusive). A null {@code to} means {@code from} alone, an empty one everything from {@code from} on.
+ * The keys from {@code from} (inclusive) to {@code to} (exclusive). A null {@code to} selects the single key
+ * {@code from}; an empty one selects all keys greater than or equal to {@code from}.
  */
 public record KeyRange(byte[] from, byte @Nullable [] to) {
 
     private static final byte[] UNBOUNDED = new byte[0];
 
-    /** As etcd's requests say it: no range end is a single key, the range end {@code \0} is everything from the key on. */
+    /**
+     * Converts the {@code key} and {@code range_end} of an etcd request: an empty range end selects a single key, and
+     * {@code \0} selects all keys greater than or equal to the key.
+     */
     public static KeyRange ofRequest(byte[] key, byte[] rangeEnd) {
         if (rangeEnd.length == 0) {
             return new KeyRange(key, null);
@@ -36,7 +40,6 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
         return order >= 0 && (to.length == 0 || version.compareKey(to) < 0);
     }
 
-    /** Whether the range contains a key. */
     public boolean contains(byte[] key) {
         int order = Arrays.compareUnsigned(key, from);
         if (to == null) {

@@ -5,22 +5,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered index of keys: a persistent B+tree whose leaves hold the newest {@link KeyVersion} of every key, in key order.
+ * The ordered key index: a persistent (copy-on-write) B+tree whose leaves hold the newest {@link KeyVersion} of every
+ * key, in key order.
  *
- * <p><b>Idea.</b> A tree is a value: a reader that holds one sees it unchanged for ever, takes no lock and copies nothing. The single writer edits through an
- * {@link Editor}, which copies a node the first time one edit session touches it and changes it in place after that; so a session over hundreds of
- * writes copies each path once. {@link Editor#snapshot} ends the session: what it returned is frozen, the next change copies again.
+ * <p><b>Design.</b> A tree is immutable, so readers take no lock and copy nothing. The single writer uses an
+ * {@link Editor}, which copies a node the first time an edit session touches it and modifies the copy in place
+ * afterwards; a session of hundreds of writes copies each path once. {@link Editor#snapshot} ends the session and
+ * freezes the returned tree.
  *
- * <p><b>Layout.</b> A leaf is an array of versions and nothing else: the key is read out of the version's own bytes. An inner node has the smallest key
- * that ever was under each child but the first, and, as every node, the number of live keys (those whose newest version is no tombstone), so that counting a range costs
- * two descents.
+ * <p><b>Layout.</b> A leaf is only an array of versions; keys are read from the versions' own bytes. An inner node has
+ * a separator key for each child but the first. Every node counts its live keys (those whose newest version is not a
+ * tombstone), so counting a range takes two descents.
  *
- * <p><b>Cost.</b> Look-up O(log n); range O(log n + keys); count O(log n). One reference a key in a leaf of up to {@value #MAX_WIDTH}. Deleted keys stay, as tombstones,
- * until {@link Editor#remove}; nodes that get thin are merged with a neighbour.
+ * <p><b>Cost.</b> Lookup O(log n); range O(log n + keys); count O(log n). One reference per key, in leaves of up to
+ * {@value #MAX_WIDTH}. Deleted keys remain as tombstones until {@link Editor#remove}; underfull nodes are merged with a
+ * neighbour.
  */
 final class KeyTree {
 
-    /** Entries in a node, at most. Wide leaves make ranges fast, narrow ones make path copies cheap. */
+    /** Maximum number of entries in a node. Wide leaves make ranges fast; narrow ones make path copies cheap. */
     static final int MAX_WIDTH = 64;
 
     /** A node with fewer entries than this is merged with a neighbour if both fit in one. */
@@ -40,7 +43,7 @@ final class KeyTree {
     /** Receives versions in key order. */
     @FunctionalInterface
     interface Visitor {
-        /** Returns false to end the walk. */
+        /** Visits the newest version of a key; returns false to stop the traversal. */
         boolean visit(KeyVersion newest);
     }
 
@@ -64,7 +67,7 @@ final class KeyTree {
             this.entries = entries;
         }
 
-        /** Index of the key, or {@code -(insertion point) - 1}. */
+        /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
         int find(byte[] key) {
             int low = 0;
             int high = width - 1;
@@ -85,7 +88,10 @@ final class KeyTree {
 
     static final class Inner extends Node {
         Node[] children;
-        /** {@code separators[i]} is not greater than any key under {@code children[i]} and greater than any before; [0] is not used. */
+        /**
+         * {@code separators[i]} is less than or equal to every key under {@code children[i]}, and greater than every
+         * key under earlier children. Element 0 is unused.
+         */
         byte[][] separators;
 
         Inner(long session, Node[] children, byte[][] separators, int width, int live) {
@@ -125,12 +131,12 @@ final class KeyTree {
         return index < 0 ? null : leaf.entries[index];
     }
 
-    /** Number of keys whose newest version is no tombstone. */
+    /** Returns the number of keys whose newest version is not a tombstone. */
     int liveCount() {
         return root.live;
     }
 
-    /** Number of live keys in a range that is not a single key. */
+    /** Returns the number of live keys in a range, which must not be a single key. */
     int liveCount(KeyRange range) {
         byte[] to = range.to();
         int before = liveBefore(root, range.from());
@@ -176,7 +182,10 @@ final class KeyTree {
         walk(root, range.from(), to == null || to.length == 0 ? null : to, visitor);
     }
 
-    /** {@code from} null: no lower bound left to check below this node; {@code to} likewise. */
+    /**
+     * Visits the keys of a subtree. A null {@code from} or {@code to} means that this bound need not be checked in the
+     * subtree.
+     */
     private static boolean walk(Node node, byte @Nullable [] from, byte @Nullable [] to, Visitor visitor) {
         if (node instanceof Leaf leaf) {
             int start = from == null ? 0 : leaf.find(from);
@@ -240,7 +249,7 @@ final class KeyTree {
         return editor.snapshot();
     }
 
-    /** The writer's hold on the tree. One thread. */
+    /** The writer's mutable handle on the tree. Not thread-safe. */
     static final class Editor {
         private Node root;
         private long session = 1;
@@ -269,7 +278,7 @@ final class KeyTree {
             return new KeyTree(root).liveCount(range);
         }
 
-        /** Makes {@code version} the newest of its key and returns the one that was. */
+        /** Makes {@code version} the newest version of its key and returns the previous one, or null. */
         @Nullable
         KeyVersion put(byte[] key, KeyVersion version) {
             Node editable = editable(root);

@@ -14,30 +14,34 @@ import io.myriad.store.wire.Wire;
  * One version of a key, written by a put or a delete. It is stored as the encoded {@code mvccpb.KeyValue} that clients
  * receive, so serving it is a plain copy; key, revisions and lease are read from those bytes on demand.
  *
- * <p>The versions of a key form a chain from the newest to the oldest that is kept. Compaction cuts the chain behind a
- * version by clearing its link; the version itself never changes. Example: put(1) put(2) delete(3) put(4) gives {@code
- * 4 -> 3† -> 2 -> 1}; compaction at 3 clears the links of 1, 2 and 3, which leaves {@code 4 -> 3†}, and a compaction
- * at 4 leaves {@code 4}.
+ * <p>The versions of a key form a chain from the newest to the oldest retained one. Compaction truncates the chain by
+ * clearing a version's link to its predecessor; the version itself never changes. Example: put(1) put(2) delete(3)
+ * put(4) gives {@code 4 -> 3† -> 2 -> 1}; compaction at 3 clears the links of 1, 2 and 3, which leaves {@code 4 -> 3†},
+ * and a compaction at 4 leaves {@code 4}.
  *
- * <p>A value that is also stored elsewhere can be evicted ({@link ValueCache}). The bytes are then replaced by another
- * message: the key in field 15 (14 for a tombstone), revisions and lease in their usual fields, and the length of the
- * value in field 13. The two forms can be swapped at any time, so a reader must load the bytes only once. The key is
- * at the same offset in both, so comparing versions need not distinguish them.
+ * <p>A value that has been persisted can be evicted ({@link ValueCache}). The bytes are then replaced by a
+ * <em>reference</em>: a message with the key in field 15 (14 once compaction has removed the version), revisions and
+ * lease in their usual fields, and the length of the value in field 13. The two forms can be swapped at any time, so a
+ * reader must load the bytes only once. The key is at the same offset in both, so comparing versions need not
+ * distinguish them.
  */
 public final class KeyVersion {
 
     private static final int TOMBSTONE = 1 << 31;
-    /** Somebody asked for the value since the cache's hand passed. May get lost: it is set without care for others that set or take it. */
+    /**
+     * Reference bit of the clock algorithm: the value was read since the clock hand last passed. It is updated without
+     * synchronization, so updates may be lost.
+     */
     private static final int MARKED = 1 << 30;
     private static final byte KEY_TAG = (byte) Wire.tag(1, Wire.LENGTH_DELIMITED);
     private static final byte EVICTED_KEY_TAG = (byte) Wire.tag(15, Wire.LENGTH_DELIMITED);
     private static final byte REMOVED_KEY_TAG = (byte) Wire.tag(14, Wire.LENGTH_DELIMITED);
     private static final int VALUE_LENGTH_FIELD = 13;
-    /** Shorter values stay: letting them go would save next to nothing. */
+    /** Shorter values are never evicted, because that would save almost no memory. */
     private static final int MIN_EVICTED_BYTES = 64;
     private static final VarHandle EIGHT_BYTES = MethodHandles.byteArrayViewVarHandle(long[].class,
             ByteOrder.nativeOrder());
-    /** Odd, with its bits spread evenly: 2 to the 64th, divided by the golden ratio. */
+    /** Multiplier for Fibonacci hashing: 2^64 divided by the golden ratio, an odd number with evenly spread bits. */
     private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
     private static final VarHandle BYTES;
 
@@ -53,7 +57,7 @@ public final class KeyVersion {
     private final long modRevision;
     private int order;
     private @Nullable KeyVersion previous;
-    /** Where the value is when it is not here. Written before the bytes that say so. */
+    /** The cache that reloads the value after eviction. Set before the bytes are replaced by the evicted form. */
     private @Nullable ValueCache cache;
 
     KeyVersion(byte[] keyValue, long modRevision, int subRevision, boolean tombstone, @Nullable KeyVersion previous) {
@@ -63,7 +67,7 @@ public final class KeyVersion {
         this.previous = previous;
     }
 
-    /** A version that holds a value. {@code lease} 0 is none. */
+    /** Creates the version written by a put. A {@code lease} of 0 means no lease. */
     static KeyVersion value(byte[] key, long createRevision, long modRevision, int subRevision, long version,
             Slice value, long lease,
             @Nullable KeyVersion previous) {
@@ -83,7 +87,7 @@ public final class KeyVersion {
         return new KeyVersion(bytes, modRevision, subRevision, false, previous);
     }
 
-    /** A version that marks a deletion: key and revision only, as watchers receive it. */
+    /** Creates the version written by a delete: only key and revision, as watchers receive it. */
     static KeyVersion tombstone(byte[] key, long modRevision, int subRevision, KeyVersion previous) {
         byte[] bytes = new byte[Wire.bytesFieldSize(key.length) + Wire.varintFieldSize(modRevision)];
         int at = Wire.putBytesField(bytes, 0, 1, key, 0, key.length);
@@ -100,30 +104,35 @@ public final class KeyVersion {
     }
 
     /**
-     * The {@code mvccpb.KeyValue} on the wire. Shared, never to be modified. A value that is not in memory is read, each time; throws {@link CompactedException} if it was compacted, and
-     * {@link java.io.UncheckedIOException} if it cannot be read.
+     * Returns the encoded {@code mvccpb.KeyValue}. The array is shared and must not be modified. An evicted value is
+     * read from storage on each call; this throws {@link CompactedException} if it was compacted, and
+     * {@link java.io.UncheckedIOException} if the read fails.
      */
     public byte[] keyValue() {
         byte[] now = bytes();
         return isWhole(now) ? now : cache().read(this);
     }
 
-    /** Length of {@link #keyValue}, which need not be in memory for that. */
+    /** Returns the length of {@link #keyValue} without loading an evicted value. */
     public int size() {
         byte[] now = bytes();
         return isWhole(now) ? now.length : sizeOf(now);
     }
 
-    /** Replaces versions whose values are not in memory by copies that have them, to read them all at once; see {@link #keyValue} for what can happen. */
+    /**
+     * Replaces the versions whose values are evicted by copies that include them, reading all values in one batch.
+     * Throws the same exceptions as {@link #keyValue}.
+     */
     public static void load(KeyVersion[] versions, int count) {
         ValueCache.load(versions, count, false);
     }
 
     /**
-     * Of each of some events the key-value before it, those that are not in memory read all at once; null where there was none, or where it was compacted.
+     * Returns the previous key-value ({@code prev_kv}) of each event, reading evicted values in one batch. An element
+     * is null if there was no previous key-value or it was compacted.
      *
-     * @param from index of the first event
-     * @param to index behind the last
+     * @param from index of the first event (inclusive)
+     * @param to index of the last event (exclusive)
      */
     public static byte[] @Nullable [] keyValuesBefore(KeyVersion[] events, int from, int to) {
         KeyVersion[] versions = new KeyVersion[to - from];
@@ -139,14 +148,14 @@ public final class KeyVersion {
         try {
             load(versions, count);
         } catch (CompactedException e) {
-            // One of them at least: each is tried for itself.
+            // At least one value was compacted; the loop below reads each one separately.
         }
         byte[] @Nullable [] keyValues = new byte[to - from][];
         for (int i = 0; i < count; i++) {
             try {
                 keyValues[places[i]] = versions[i].keyValue();
             } catch (CompactedException e) {
-                // It stays null.
+                // A compacted previous key-value is reported as null.
             }
         }
         return keyValues;
@@ -175,7 +184,7 @@ public final class KeyVersion {
         return stripped;
     }
 
-    /** The value. Read if it is not in memory, as {@link #keyValue} is. */
+    /** Returns the value, reading it from storage if it is evicted, like {@link #keyValue}. */
     public Slice value() {
         byte[] whole = keyValue();
         WireReader reader = new WireReader(whole);
@@ -197,7 +206,7 @@ public final class KeyVersion {
         }
     }
 
-    /** Takes the mark; false if there was none. */
+    /** Clears the reference bit and returns whether it was set. */
     boolean unmark() {
         if ((order & MARKED) == 0) {
             return false;
@@ -214,14 +223,14 @@ public final class KeyVersion {
         return known;
     }
 
-    /** What memory saves without a value of a length. */
+    /** Returns the bytes of memory saved by evicting a value of the given length. */
     static int saving(int valueLength) {
         return valueLength < MIN_EVICTED_BYTES
                 ? 0
                 : Wire.bytesFieldSize(valueLength) - Wire.varintFieldSize(valueLength);
     }
 
-    /** What memory saves, or would save, without the value. */
+    /** Returns the bytes of memory saved by evicting this version's value, whether or not it is evicted now. */
     int saving() {
         return isTombstone() ? 0 : saving(valueLength(bytes()));
     }
@@ -239,7 +248,7 @@ public final class KeyVersion {
         return 0;
     }
 
-    /** Lets the value go, if it is here and large enough; returns what that saves. */
+    /** Evicts the value if it is in memory and large enough; returns the bytes saved. */
     int evict(ValueCache from) {
         byte[] whole = bytes();
         byte[] rest = isTombstone() || !isWhole(whole) ? whole : reference(whole);
@@ -250,13 +259,19 @@ public final class KeyVersion {
         return BYTES.compareAndSet(this, whole, rest) ? whole.length - rest.length : 0;
     }
 
-    /** What stays in memory of a key-value whose value is stored elsewhere; the key-value itself if its value is too short for that. */
+    /**
+     * Returns the evicted form of a key-value (key and metadata without the value), or the key-value itself if its
+     * value is too short to evict.
+     */
     public static byte[] reference(byte[] keyValue) {
         byte[] reference = reference(keyValue, keyValue.length);
         return reference == null ? keyValue : reference;
     }
 
-    /** The same of the key-value at the beginning of an array; null if its value is too short. */
+    /**
+     * Returns the evicted form of the key-value in the first {@code length} bytes of the array, or null if its value is
+     * too short to evict.
+     */
     static byte @Nullable [] reference(byte[] keyValue, int length) {
         WireReader reader = new WireReader(keyValue, 0, length);
         while (reader.next() && isWhole(keyValue)) {
@@ -272,12 +287,12 @@ public final class KeyVersion {
         return null;
     }
 
-    /** Length of the key-value that a reference is kept of. */
+    /** Returns the length of the full key-value, given its evicted form. */
     public static int sizeOf(byte[] reference) {
         return reference.length + saving(valueLength(reference));
     }
 
-    /** A version of which a reference was kept on disk; not linked to others yet. */
+    /** Creates a version from an evicted form read from disk. It is not linked to its predecessor yet. */
     static KeyVersion referred(byte[] reference, long modRevision, int subRevision, ValueCache cache) {
         if (reference.length < 3 || reference[0] != EVICTED_KEY_TAG || saving(valueLength(reference)) == 0) {
             throw new IllegalStateException("invalid value reference in snapshot: key expected first");
@@ -287,13 +302,18 @@ public final class KeyVersion {
         return version;
     }
 
-    /** Takes the value back, unless it is here or the version is none any more; returns what that costs. */
+    /**
+     * Caches an evicted value again, unless it is already in memory or the version was compacted; returns the bytes of
+     * memory added.
+     */
     int admit(byte[] whole) {
         byte[] rest = bytes();
         return rest[0] == EVICTED_KEY_TAG && BYTES.compareAndSet(this, rest, whole) ? whole.length - rest.length : 0;
     }
 
-    /** Keeps the value from coming back; returns what its absence saves. */
+    /**
+     * Marks a compacted version so that its value is never cached again; returns the bytes that its eviction had saved.
+     */
     int leaveCache() {
         byte[] rest;
         byte[] last;
@@ -308,7 +328,7 @@ public final class KeyVersion {
         return saving(valueLength(rest));
     }
 
-    /** The same version, whole. */
+    /** Returns a copy of this version with the given full key-value. */
     KeyVersion with(byte[] whole) {
         return new KeyVersion(whole, modRevision, subRevision(), isTombstone(), previous);
     }
@@ -318,12 +338,12 @@ public final class KeyVersion {
         return modRevision;
     }
 
-    /** Order within the revision, from 0. */
+    /** Returns the sub-revision: the position of this change within its revision, starting at 0. */
     public int subRevision() {
         return order & ~(TOMBSTONE | MARKED);
     }
 
-    /** Whether this version says that the key was deleted. */
+    /** Whether this version records a deletion of the key. */
     public boolean isTombstone() { return order < 0; }
 
     /** The version before this one, null when it was the first or was compacted away. */
@@ -365,14 +385,17 @@ public final class KeyVersion {
         return keySlice().toBytes();
     }
 
-    /** Order of this version's key relative to {@code key}, bytes unsigned. */
+    /** Compares this version's key with {@code key} as unsigned bytes. */
     public int compareKey(byte[] key) {
         byte[] now = bytes();
         int offset = keyOffset(now);
         return Arrays.compareUnsigned(now, offset, offset + keyLength(now), key, 0, key.length);
     }
 
-    /** The newest version of this chain that is not newer than {@code revision}; null if the key did not exist then or was compacted away. */
+    /**
+     * The newest version of this chain that is not newer than {@code revision}; null if the key did not exist then or
+     * was compacted away.
+     */
     @Nullable
     KeyVersion at(long revision) {
         KeyVersion candidate = this;
@@ -382,7 +405,7 @@ public final class KeyVersion {
         return candidate;
     }
 
-    /** All numbers of the key-value read in one pass. */
+    /** Decodes all numeric fields of the key-value in one pass. */
     public Fields fields() {
         long create = 0;
         long version = 0;
@@ -400,7 +423,7 @@ public final class KeyVersion {
         return new Fields(create, modRevision, version, lease);
     }
 
-    /** Builds a version from bytes that were kept on disk; not linked to others yet. */
+    /** Creates a version from a key-value read from disk. It is not linked to its predecessor yet. */
     static KeyVersion restored(byte[] keyValue, long modRevision, int subRevision, boolean tombstone) {
         if (keyValue.length < 3 || keyValue[0] != KEY_TAG) {
             throw new IllegalStateException("invalid key-value in snapshot: key expected first");
@@ -408,12 +431,12 @@ public final class KeyVersion {
         return new KeyVersion(keyValue, modRevision, subRevision, tombstone, null);
     }
 
-    /** Sets the version before this one, of the same key, when a store is restored. */
+    /** Links this version to the previous version of its key while a store is restored. */
     void follow(KeyVersion before) {
         previous = before;
     }
 
-    /** Order by key, bytes unsigned. */
+    /** Compares the keys of two versions as unsigned bytes. */
     static int compareKeys(KeyVersion a, KeyVersion b) {
         return a.keySlice().compareTo(b.keySlice());
     }
@@ -423,7 +446,7 @@ public final class KeyVersion {
         return compareKeys(this, other) == 0;
     }
 
-    /** A hash of the key: eight bytes at a time, as keys are long and begin alike. */
+    /** Hashes the key eight bytes at a time, because keys are long and share prefixes. */
     int keyHash(long seed) {
         byte[] now = bytes();
         int at = keyOffset(now);
@@ -436,10 +459,10 @@ public final class KeyVersion {
         for (; at < end; at++) {
             hash = (hash ^ now[at]) * HASH_FACTOR;
         }
-        return (int) (hash * HASH_FACTOR >>> 32); // only the high bits of a product depend on all of a factor
+        return (int) (hash * HASH_FACTOR >>> 32); // only the high bits of the product depend on all input bits
     }
 
-    /** Order by revision, and within one as they were written. */
+    /** Compares two versions by revision, then by sub-revision. */
     static int compareRevisions(KeyVersion a, KeyVersion b) {
         int order = Long.compare(a.modRevision, b.modRevision);
         return order != 0 ? order : Integer.compare(a.subRevision(), b.subRevision());
@@ -451,9 +474,9 @@ public final class KeyVersion {
                 + (isTombstone() ? "†" : "");
     }
 
-    /** The numbers of a key-value. */
+    /** The numeric fields of a key-value. */
     public record Fields(long createRevision, long modRevision, long version, long lease) {
-        /** Used in comparisons of keys that do not exist. */
+        /** The fields that a transaction compares against when the key does not exist. */
         public static final Fields ABSENT = new Fields(0, 0, 0, 0);
     }
 }

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.failpoint.Failpoint;
 
 /**
- * The in-memory multi-version store: {@link KeyTree} for the newest versions, {@link EventLog} for history, version
- * chains for old revisions.
+ * The in-memory MVCC store: {@link KeyTree} for the newest versions, {@link EventLog} for history, version chains for
+ * old revisions.
  *
- * <p><b>Concurrency.</b> One thread makes all calls but {@link #view} and {@link #compactedRevision}. Readers use a
+ * <p><b>Concurrency.</b> One thread makes all calls except {@link #view} and {@link #compactedRevision}. Readers use a
  * published {@link StoreView}. The only change they can observe is that compaction clears chain links; they detect it
  * by checking the compacted revision afterwards.
  *
  * <p><b>Compaction</b> sets the compacted revision, which is all that readers notice. Old versions are removed later,
- * in steps ({@link #removeCompacted}). The history tells which versions each revision wrote, so the steps visit
- * exactly the versions between the old and the new compacted revision: they clear the link behind each, and remove
- * keys whose newest version is a tombstone among them. A tombstone at the compacted revision itself stays until the
- * next compaction, because watchers may start there, and after a restart they get what the checkpoint contains.
- * Nothing is removed while a snapshot is being written ({@link #pin}), before watchers were offered it, or before a
- * checkpoint contains it ({@link #keepHistoryAfter}).
+ * in batches ({@link #removeCompacted}). The history tells which versions each revision wrote, so the batches visit
+ * exactly the versions between the old and the new compacted revision: they unlink each one from its predecessor, and
+ * remove keys whose newest version is a tombstone among them. A tombstone at the compacted revision itself stays until
+ * the next compaction, because watchers may start there, and after a restart they are served from the checkpoint.
+ * Nothing is removed while a snapshot is being written ({@link #pin}), before it was dispatched to watchers, or before
+ * a checkpoint contains it ({@link #keepHistoryAfter}).
  */
 public final class MvccStore implements RevisionStore {
 
@@ -42,7 +42,7 @@ public final class MvccStore implements RevisionStore {
     private long revision = FIRST_REVISION;
     private Footprint.Sum sum = new Footprint.Sum();
     private volatile Footprint footprint = sum.toFootprint();
-    /** Whether a key was removed that the published view still has. */
+    /** Whether compaction has removed a key that is still in the published view. */
     private boolean keyRemoved;
     private LongSupplier dispatchedRevision = () -> Long.MAX_VALUE;
     private Removals removals = (modRevision, subRevision) -> {};
@@ -51,7 +51,7 @@ public final class MvccStore implements RevisionStore {
     private boolean compactedAtBeginning;
     private volatile StoreView view;
 
-    /** A store that keeps everything in memory. */
+    /** Creates a store that keeps all values in memory. */
     public MvccStore() {
         this(KeyTree.EMPTY, new EventLog(), ValueCache.EVERYTHING);
     }
@@ -87,7 +87,10 @@ public final class MvccStore implements RevisionStore {
         return values.savedBytes();
     }
 
-    /** Allows values that are stored elsewhere to be evicted ({@link SnapshotSource#evict}). To be called before the first write. */
+    /**
+     * Allows values that are stored elsewhere to be evicted ({@link SnapshotSource#evict}). To be called before the
+     * first write.
+     */
     public void keepValuesIn(ValueSource source, ValueBudget budget, ValueCacheStats figures) {
         values = new ValueCache(source, budget, figures);
     }
@@ -125,7 +128,7 @@ public final class MvccStore implements RevisionStore {
             return RevisionStatus.FUTURE;
         }
         if (target == 0 && compactedRevision == 0 && !compactedAtBeginning) {
-            // There is nothing to remove, but etcd returns an error only the second time.
+            // Compacting at revision 0 removes nothing, but etcd returns an error only the second time.
             compactedAtBeginning = true;
             return RevisionStatus.AVAILABLE;
         }
@@ -138,19 +141,22 @@ public final class MvccStore implements RevisionStore {
         long before = compactedRevision;
         compactedRevision = target;
         Failpoint.COMPACT_AFTER_COMMIT_SCHEDULED_COMPACT.hit();
-        // Includes those of the previous compaction, which kept tombstones.
+        // Starts at the previous compacted revision, whose tombstones that compaction kept.
         compacted.add(history, history.positionOf(before), history.positionOf(target + 1));
         long offered = dispatchedRevision.getAsLong();
         events.trimBefore(Math.min(target, offered < Long.MAX_VALUE ? offered + 1 : offered));
         return RevisionStatus.AVAILABLE;
     }
 
-    /** Events after the supplied revision stay in the history in spite of compaction. The supplier may be called at any time. */
+    /**
+     * Events after the supplied revision stay in the history in spite of compaction. The supplier may be called at any
+     * time.
+     */
     public void keepHistoryAfter(LongSupplier supplier) {
         dispatchedRevision = supplier;
     }
 
-    /** Takes the places of versions that compaction removed. */
+    /** Receives the revision and sub-revision of each version that compaction removes. */
     @FunctionalInterface
     public interface Removals {
         void accept(long modRevision, int subRevision);
@@ -205,14 +211,17 @@ public final class MvccStore implements RevisionStore {
         removals.accept(version.modRevision(), version.subRevision());
     }
 
-    /** Stops {@link #removeCompacted} until {@link #unpin}, so that a view can be read with all its history. For the writer's thread. */
+    /**
+     * Stops {@link #removeCompacted} until {@link #unpin}, so that a view can be read with all its history. For the
+     * writer's thread.
+     */
     public StoreView pin() {
         publish();
         pins.incrementAndGet();
         return view;
     }
 
-    /** Ends a {@link #pin}. Any thread. */
+    /** Releases a {@link #pin}. Thread-safe. */
     public void unpin() {
         pins.decrementAndGet();
     }
@@ -235,15 +244,15 @@ public final class MvccStore implements RevisionStore {
     }
 
     /**
-     * Builds a store from versions read from disk. They are linked by another thread, at most one batch behind, while the
-     * next ones are read.
+     * Builds a store from versions read from disk. A second thread links them into version chains, at most one batch
+     * behind the reader.
      */
     public static final class Loader {
         private static final int BATCH_VERSIONS = 4_096;
 
         private final VersionChains chains = new VersionChains();
         private final EventLog events = new EventLog();
-        /** Versions that were compacted, but still kept when the store was written. */
+        /** Versions that were compacted but not yet removed when the checkpoint was written. */
         private final EventLog compacted = new EventLog();
         private final long revision;
         private final long compactedRevision;
@@ -251,20 +260,23 @@ public final class MvccStore implements RevisionStore {
         private long bytesToLeaveOut;
         private final Footprint.Sum footprint = new Footprint.Sum();
         private List<KeyVersion> batch = new ArrayList<>(BATCH_VERSIONS);
-        /** Values that are left out get no further than here. */
+        /** Reusable buffer for key-values that are loaded in evicted form. */
         private byte[] scratch = new byte[0];
         private CompletableFuture<Void> linked = CompletableFuture.completedFuture(null);
 
-        /** For a store that keeps everything in memory. */
+        /** Creates a loader for a store that keeps all values in memory. */
         public Loader(long revision, long compactedRevision) {
             this(revision, compactedRevision, ValueCache.EVERYTHING, 0);
         }
 
         /**
-         * @param revision the store's revision
-         * @param compactedRevision its last compaction
-         * @param source where its values lie
-         * @param storedBytes what will come, roughly; of that the oldest values are not kept in memory, as far as they are more than may be
+         * Creates a loader for a store that can evict values.
+         *
+         * @param revision the store's current revision
+         * @param compactedRevision its compacted revision
+         * @param source reads evicted values
+         * @param storedBytes approximate total size of the versions to load; if it exceeds the budget, the oldest
+         *         values are loaded in evicted form
          */
         public Loader(long revision, long compactedRevision, ValueSource source, ValueBudget budget,
                 ValueCacheStats figures, long storedBytes) {
@@ -279,7 +291,7 @@ public final class MvccStore implements RevisionStore {
             this.bytesToLeaveOut = bytesToLeaveOut;
         }
 
-        /** Adds the next version; versions come in the order of their revisions. */
+        /** Adds the next version. Versions must be added in revision order. */
         public void add(ByteBuffer keyValue, long modRevision, int subRevision, boolean tombstone) {
             int length = keyValue.remaining();
             if (scratch.length < length) {
@@ -295,7 +307,7 @@ public final class MvccStore implements RevisionStore {
             }
         }
 
-        /** Adds the next version, of whose key-value only a {@link KeyVersion#reference} was kept. */
+        /** Adds the next version in its evicted form ({@link KeyVersion#reference}). */
         public void addReference(byte[] reference, long modRevision, int subRevision) {
             add(KeyVersion.referred(reference, modRevision, subRevision, values));
         }
@@ -342,7 +354,7 @@ public final class MvccStore implements RevisionStore {
         }
     }
 
-    /** The writer's view, between transactions and within one. */
+    /** The writer's view, which includes unpublished changes and those of the open transaction. */
     private class Latest implements ReadView {
         @Override
         public long revision() {

@@ -1,29 +1,31 @@
 package io.myriad.store.mvcc;
 
 /**
- * A range query, with etcd's options.
+ * A range query with the options of etcd's {@code RangeRequest}.
  *
- * @param keys the keys
- * @param revision the revision to read at; 0 is the current one
- * @param limit most key-values to return; 0 is no limit
- * @param order how to sort; {@link Order#NONE} ascends, but only what the limit leaves of the keys, and one more: that is etcd's
- * @param target what to sort by
- * @param keysOnly leave values out
- * @param countOnly return only the number of keys
- * @param minModRevision and the other three: bounds on the revisions of a key-value, 0 for none; applied after counting
+ * @param keys the key range
+ * @param revision the revision to read at; 0 for the current one
+ * @param limit maximum number of key-values to return; 0 for no limit
+ * @param order the sort order. As in etcd, {@link Order#NONE} sorts ascending, but only the first {@code limit + 1}
+ *         keys
+ * @param target the field to sort by
+ * @param keysOnly whether to omit values
+ * @param countOnly whether to return only the number of keys
+ * @param minModRevision lower bound on the mod revision. This and the other three revision filters are 0 if unset, and
+ *         do not affect the count
  */
 public record RangeQuery(KeyRange keys, long revision, long limit, Order order, Target target, boolean keysOnly,
         boolean countOnly, long minModRevision,
         long maxModRevision, long minCreateRevision, long maxCreateRevision) {
 
-    /** Numbers are those of the protocol. */
+    /** The sort order. Ordinals match {@code RangeRequest.SortOrder}. */
     public enum Order {
         NONE, ASCEND, DESCEND;
 
         static final Order[] VALUES = values();
     }
 
-    /** Numbers are those of the protocol. */
+    /** The field to sort by. Ordinals match {@code RangeRequest.SortTarget}. */
     public enum Target {
         KEY, VERSION, CREATE, MOD, VALUE;
 
@@ -35,7 +37,7 @@ public record RangeQuery(KeyRange keys, long revision, long limit, Order order, 
         return at(keys, 0);
     }
 
-    /** The same without values. */
+    /** All keys of a range at the current revision, without values. */
     public static RangeQuery keysOf(KeyRange keys) {
         return new RangeQuery(keys, 0, 0, Order.NONE, Target.KEY, true, false, 0, 0, 0, 0);
     }
@@ -45,29 +47,34 @@ public record RangeQuery(KeyRange keys, long revision, long limit, Order order, 
         return new RangeQuery(keys, revision, 0, Order.NONE, Target.KEY, false, false, 0, 0, 0, 0);
     }
 
-    /** Whether there is any key, and what else can be found out without reading values: whether the revision can be read. */
+    /**
+     * Returns a query for at most one key of the range and no values. It still fails if the revision cannot be read.
+     */
     public RangeQuery anyKey() {
         return new RangeQuery(keys, revision, 1, Order.NONE, Target.KEY, true, false, 0, 0, 0, 0);
     }
 
-    /** The same query with another limit. */
+    /** Returns a copy of this query with another limit. */
     public RangeQuery withLimit(long otherLimit) {
         return new RangeQuery(keys, revision, otherLimit, order, target, keysOnly, countOnly, minModRevision,
                 maxModRevision, minCreateRevision,
                 maxCreateRevision);
     }
 
-    /** Whether the limit counts in the order of keys. If not, all keys have to be looked at before it is known which are within the limit. */
+    /**
+     * Whether the limit applies in key order. If not, the whole range must be read and sorted before the limit is
+     * applied.
+     */
     public boolean isKeyOrder() {
         return order == Order.NONE || target == Target.KEY && order == Order.ASCEND;
     }
 
-    /** Whether what was read in the order of keys is to be sorted; without an order it ascends. */
+    /** Whether the keys must be sorted after they were read in key order. The default order is ascending. */
     boolean isSorted() {
         return target != Target.KEY || order == Order.DESCEND;
     }
 
-    /** Whether revisions of the key-values are bounded. */
+    /** Whether the query filters by mod revision or create revision. */
     public boolean isFiltered() {
         return minModRevision != 0 || maxModRevision != 0 || minCreateRevision != 0 || maxCreateRevision != 0;
     }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 
 import org.jspecify.annotations.Nullable;
 
-/** Collects the results of a range query from a walk over the index. For one query and one thread. */
+/** Collects the results of a range query during a traversal of the index. Used for one query; not thread-safe. */
 final class RangeReader implements KeyTree.Visitor {
 
     private static final int INITIAL_CAPACITY = 16;
@@ -21,10 +21,11 @@ final class RangeReader implements KeyTree.Visitor {
     private long count;
 
     /**
-     * @param current whether the newest versions are what is asked for
+     * @param current whether the query reads the current revision
      * @param revision the revision to read at
      * @param countRest whether keys after the limit must be visited to count them
-     * @param bound says what memory has no room for, which is refused then; null: nothing is, because all members have to find the same
+     * @param bound rejects results that exceed the memory limit; null for no limit, where all members must get the same
+     *         result
      */
     RangeReader(RangeQuery query, boolean current, long revision, boolean countRest, @Nullable ValueCache bound) {
         this.query = query;
@@ -34,7 +35,7 @@ final class RangeReader implements KeyTree.Visitor {
         this.bound = bound;
         boolean cutWhileReading = query.limit() > 0 && query.limit() < Long.MAX_VALUE && query.isKeyOrder()
                 && !query.isFiltered();
-        // One more says whether there are more; and it takes part when the result is sorted by something else than its keys.
+        // One extra key determines the "more" flag. It is also included when the result is sorted by another field.
         this.maxSize = cutWhileReading ? query.limit() + 1 : Long.MAX_VALUE;
         this.found = new KeyVersion[query.keys().isSingle() ? 1 : INITIAL_CAPACITY];
     }
@@ -59,7 +60,11 @@ final class RangeReader implements KeyTree.Visitor {
         return count;
     }
 
-    /** The result, with all values that it needs; {@code total} is the number of keys in the range. Throws {@link CompactedException} if a value is gone, and {@link ResultTooLargeException}. */
+    /**
+     * Returns the result with its values loaded; {@code total} is the number of keys in the range. Throws
+     * {@link CompactedException} if a value was compacted, and {@link ResultTooLargeException} if the values exceed the
+     * memory limit.
+     */
     RangeResult result(long storeRevision, long total) {
         if (query.isFiltered()) {
             filter();
@@ -81,7 +86,7 @@ final class RangeReader implements KeyTree.Visitor {
         }
     }
 
-    /** Bytes that {@link #result} would have to read, because they are not in memory; nothing is read for that. */
+    /** Returns the size of the evicted key-values that {@link #result} would read, without reading them. */
     long bytesToRead() {
         if (query.isFiltered()) {
             filter();

@@ -5,12 +5,12 @@ import java.util.Arrays;
 /**
  * The result of a range query.
  *
- * @param status whether the revision could be read; the rest is empty if not
- * @param revision the store's revision when it was read
- * @param versions the key-values, in the first {@code size} elements; shared, not to be modified
+ * @param status whether the revision could be read; if not, the other components are empty
+ * @param revision the store's revision at the time of the read
+ * @param versions the key-values, in the first {@code size} elements; shared, must not be modified
  * @param size number of key-values
- * @param more whether the limit cut something off
- * @param count number of keys in the range at the revision, before bounds on revisions and the limit
+ * @param more whether the range has more keys than the limit allowed
+ * @param count number of keys in the range at the revision, before revision filters and the limit
  */
 public record RangeResult(RevisionStatus status, long revision, KeyVersion[] versions, int size, boolean more,
         long count) {
@@ -18,8 +18,8 @@ public record RangeResult(RevisionStatus status, long revision, KeyVersion[] ver
     private static final KeyVersion[] NONE = new KeyVersion[0];
 
     /**
-     * The key-values with their values, in the order of their revisions. What is not in memory is read while somebody walks over them, several at once, and not kept; what can happen then is
-     * said at {@link KeyVersion#keyValue}.
+     * Returns the key-values with their values, in revision order. Evicted values are read in batches during the
+     * iteration and are not cached. The iterator throws the exceptions of {@link KeyVersion#keyValue}.
      */
     public Iterable<KeyVersion> whole() {
         KeyVersion[] sorted = Arrays.copyOf(versions, size);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReadView {
 
-    /** The newest revision that this view shows. A store begins at 1. */
+    /** Returns the newest revision in this view. A new store is at revision 1. */
     long revision();
 
     /** The compact revision, 0 before the first compaction. Earlier revisions cannot be read; this one can. */

@@ -5,30 +5,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many keys are behind the last page of lists at past revisions. Each page has to say that, and the index knows it for
- * the current revision only: without this, each page would visit all keys behind it.
+ * Caches the number of keys that remain after the last page of a paginated range at a past revision. Every page reports
+ * a count, but the index has counts only for the current revision, so without this cache each page would visit all
+ * remaining keys.
  *
- * <p>One list replaces another with the same place. Thread-safe without locks: entries are immutable and stay true, and a
- * lost one is counted again.
+ * <p>The cache is direct-mapped: an entry replaces another in the same slot. Thread-safe without locks: entries are
+ * immutable and never become stale, and a lost one is recomputed.
  */
 final class RemainingCounts {
     static final long UNKNOWN = -1;
     private static final int PLACES = 64;
-    /** Keys may be as long as requests. */
+    /** Ranges with longer keys are not cached; a key can be as large as a request. */
     private static final int MAX_KEY_BYTES = 4_096;
 
     private record Rest(byte[] from, byte[] to, long revision, long count) {}
 
     private final @Nullable Rest[] rests = new Rest[PLACES];
 
-    /** The number of keys in the range of a query that continues a list, or {@link #UNKNOWN}. */
+    /** Returns the cached key count for a query that continues a paginated range, or {@link #UNKNOWN}. */
     long of(RangeQuery query) {
         Rest rest = rests[place(query)];
         return rest != null && rest.revision == query.revision() && Arrays.equals(rest.from, query.keys().from())
                 && Arrays.equals(rest.to, query.keys().to()) ? rest.count : UNKNOWN;
     }
 
-    /** Remembers what is behind the result of a query, if that is a page. */
+    /** Caches the number of remaining keys if the result is a page with more to follow. */
     void remember(RangeQuery query, RangeResult page) {
         byte[] to = query.keys().to();
         if (to == null || !page.more() || page.size() == 0 || query.isSorted() || query.isFiltered()) {
@@ -41,7 +42,7 @@ final class RemainingCounts {
         }
     }
 
-    /** The same for all pages of a list. */
+    /** Returns the cache slot of a query, which is the same for all pages of one range. */
     private static int place(RangeQuery query) {
         return Math.floorMod(31 * Arrays.hashCode(query.keys().to()) + Long.hashCode(query.revision()), PLACES);
     }

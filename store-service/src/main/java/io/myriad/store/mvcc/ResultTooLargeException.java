@@ -1,6 +1,6 @@
 package io.myriad.store.mvcc;
 
-/** A result needs more values that are not in memory than memory has room for. */
+/** Thrown when the evicted values that a result needs exceed the memory limit for one result. */
 public final class ResultTooLargeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

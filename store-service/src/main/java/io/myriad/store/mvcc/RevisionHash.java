@@ -11,28 +11,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A checksum of the history of all keys up to a revision, computed like etcd's HashKV: CRC-32C of the bucket name and
- * then, in revision order, of each revision's key (revision, {@code _}, number within the revision, {@code t} for a
- * deletion; big-endian) and stored key-value. All members get the same result, whatever each has removed already.
+ * then, in revision order, of each revision's key (revision, {@code _}, sub-revision, {@code t} for a tombstone;
+ * big-endian) and stored key-value. All members get the same result, regardless of how far each has cleaned up
+ * compacted versions.
  *
- * <p>Of compacted history only the newest version of each key at the compact revision counts, unless it is a deletion.
- * If no key exists at that revision, the versions that compaction has left are used.
+ * <p>From compacted history, only the newest version of each key at the compact revision is included, unless it is a
+ * tombstone. If no key exists at that revision, the versions that compaction has left are used.
  *
- * @param status {@link RevisionStatus#AVAILABLE}, or why there is no checksum
+ * @param status {@link RevisionStatus#AVAILABLE}, or the reason why there is no checksum
  * @param hash the checksum
- * @param compactedRevision the last compaction before it, 0 if there was none
- * @param revision up to which revision
+ * @param compactedRevision the compact revision at the time of hashing; 0 if the store was never compacted
+ * @param revision the last revision included
  */
 public record RevisionHash(RevisionStatus status, int hash, long compactedRevision, long revision) {
 
-    /** How often it is begun again because a compaction came in between. */
+    /** Maximum number of attempts when concurrent compactions invalidate the hash. */
     private static final int MAX_ATTEMPTS = 10;
     private static final byte[] BUCKET = "key".getBytes(StandardCharsets.US_ASCII);
 
     /**
-     * Computes it. Reads the whole history: not for an event loop. Any thread.
+     * Computes the hash. Thread-safe; it reads the whole history, so it must not run on an event loop.
      *
-     * @param views gives the newest view
-     * @param revision 0 for the newest
+     * @param views supplies the newest view
+     * @param revision the last revision to include; 0 for the current one
      */
     public static RevisionHash of(Supplier<StoreView> views, long revision) {
         RevisionHash failed = new RevisionHash(RevisionStatus.COMPACTED, 0, 0, revision);
@@ -45,12 +46,12 @@ public record RevisionHash(RevisionStatus status, int hash, long compactedRevisi
                 return new RevisionHash(status, 0, compacted, target);
             }
             List<KeyVersion> versions = collect(view, target, compacted);
-            // Compaction cuts chains while they are being walked.
+            // The hash is invalid if a compaction truncated version chains during the traversal.
             if (view.compactedRevision() == compacted) {
                 try {
                     return new RevisionHash(status, hash(versions), compacted, target);
                 } catch (CompactedException e) {
-                    // Values went after the links: once more.
+                    // A concurrent compaction removed an evicted value: retry.
                 }
             }
         }
@@ -90,7 +91,7 @@ public record RevisionHash(RevisionStatus status, int hash, long compactedRevisi
                 revision.put((byte) 't');
             }
             crc.update(revision.flip());
-            // Of a deletion etcd stores the key alone, which comes first.
+            // For a tombstone etcd stores only the key, which is the first field.
             Slice key = version.keySlice();
             byte[] keyValue = version.keyValue();
             crc.update(keyValue, 0, version.isTombstone() ? key.offset() + key.length() : keyValue.length);

@@ -2,10 +2,10 @@ package io.myriad.store.mvcc;
 
 /** Whether a revision can be read. */
 public enum RevisionStatus {
-    /** It can be read. */
+    /** The revision can be read. */
     AVAILABLE,
-    /** It is older than the last compaction. */
+    /** The revision is older than the compact revision. */
     COMPACTED,
-    /** It has not happened yet. */
+    /** The revision is newer than the store's current revision. */
     FUTURE
 }

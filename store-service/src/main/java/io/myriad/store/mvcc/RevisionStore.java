@@ -10,18 +10,18 @@ public interface RevisionStore {
     /** The last published view. */
     StoreView view();
 
-    /** Begins a transaction. The one before must have been committed. */
+    /** Begins a transaction. The previous one must have been committed. */
     WriteView begin();
 
     /** The writer's view: all committed transactions, published or not. */
     ReadView latest();
 
     /**
-     * Compacts the history before {@code revision}: of each key only the newest version at that revision is kept, or none
-     * if it was deleted. Other versions can no longer be read; {@link #removeCompacted} frees their memory.
+     * Compacts the history before {@code revision}: of each key only the newest version at that revision is kept, or
+     * none if it was deleted. Other versions can no longer be read; {@link #removeCompacted} frees their memory.
      *
-     * @return {@link RevisionStatus#AVAILABLE} if done, {@link RevisionStatus#COMPACTED} if it was already compacted at this or a later revision,
-     *         {@link RevisionStatus#FUTURE} if the revision does not exist yet
+     * @return {@link RevisionStatus#AVAILABLE} if done, {@link RevisionStatus#COMPACTED} if it was already compacted at
+     *         this or a later revision, {@link RevisionStatus#FUTURE} if the revision does not exist yet
      */
     RevisionStatus compact(long revision);
 

@@ -15,7 +15,7 @@ public record Slice(byte[] array, int offset, int length) {
         return Arrays.copyOfRange(array, offset, offset + length);
     }
 
-    /** Order of the contents, bytes unsigned. */
+    /** Compares the contents as unsigned bytes. */
     public int compareTo(Slice other) {
         return Arrays.compareUnsigned(array, offset, offset + length, other.array, other.offset,
                 other.offset + other.length);

@@ -42,12 +42,15 @@ public final class SnapshotSource implements AutoCloseable {
         return footprint;
     }
 
-    /** Lets values go that memory has no room for; all of them lie in the store's {@link ValueSource} now. Any thread, one at a time. */
+    /**
+     * Evicts values that exceed the memory budget. All values of this snapshot must already be readable from the
+     * store's {@link ValueSource}. Any thread may call this, one at a time.
+     */
     public void evict() {
         store.values().evict(view, footprint);
     }
 
-    /** Hands over all versions, with their values, in the order of their revisions. Any thread. */
+    /** Passes all versions, with their values, to the sink in revision order. May be called from any thread. */
     public void forEach(Sink sink) throws IOException {
         List<KeyVersion> versions = new ArrayList<>();
         view.forEachVersion(versions::add);
@@ -62,8 +65,9 @@ public final class SnapshotSource implements AutoCloseable {
     }
 
     /**
-     * Hands over, with their values and in the order of their revisions, the versions that reads need: all after the last compaction, and of each key the last one before, unless it was a deletion. A deletion by
-     * the very revision of the compaction is kept, as etcd keeps it. Any thread.
+     * Passes the versions that reads can return to the sink, with their values and in revision order: all versions
+     * after the compact revision, and for each key the last earlier one unless it is a tombstone. As in etcd, a
+     * tombstone at the compact revision itself is included. May be called from any thread.
      */
     public void forEachReadable(Sink sink) throws IOException {
         List<KeyVersion> versions = new ArrayList<>();
@@ -79,7 +83,10 @@ public final class SnapshotSource implements AutoCloseable {
         handOver(versions, sink);
     }
 
-    /** Hands over, in order, the versions after a revision whose history was kept since ({@link MvccStore#keepHistoryAfter}). Any thread. */
+    /**
+     * Passes the versions after a revision to the sink in revision order. The history since that revision must have
+     * been retained ({@link MvccStore#keepHistoryAfter}). May be called from any thread.
+     */
     public void forEachAfter(long revision, Sink sink) throws IOException {
         EventLog.View events = view.events();
         for (long position = events.positionOf(revision + 1); position < events.end(); position++) {

@@ -37,8 +37,8 @@ public final class StoreView implements ReadView {
     }
 
     /**
-     * That the current revision was compacted, too, can be found if this is not the newest view any more. Throws {@link ResultTooLargeException} if memory has no room for values that have
-     * to be read for it.
+     * If this is no longer the newest view, even its own revision may be reported as compacted. Throws
+     * {@link ResultTooLargeException} if the evicted values that the result needs exceed the memory limit.
      */
     @Override
     public RangeResult range(RangeQuery query) {
@@ -57,7 +57,10 @@ public final class StoreView implements ReadView {
         return query.revision() <= 0 || query.revision() == revision;
     }
 
-    /** Bytes of key-values that a range would have to read because their values are not in memory; none if the revision cannot be read. Reads none. */
+    /**
+     * Returns the size of the evicted key-values that a range would read, without reading them; 0 if the revision
+     * cannot be read.
+     */
     public long bytesToRead(RangeQuery query) {
         if (query.countOnly() || status(query.revision()) != RevisionStatus.AVAILABLE) {
             return 0;
@@ -73,7 +76,8 @@ public final class StoreView implements ReadView {
         boolean counts = known == RemainingCounts.UNKNOWN;
         RangeReader reader = new RangeReader(query, false, query.revision(), counts, store.values());
         tree.visit(query.keys(), reader);
-        // Compaction cuts chains while they are being walked: what was read counts only if it was still there at the end.
+        // A compaction may have truncated version chains during the read, so check that the revision is still
+        // available.
         RevisionStatus after = status(query.revision());
         if (after != RevisionStatus.AVAILABLE) {
             return RangeResult.unavailable(after, revision);
@@ -94,7 +98,7 @@ public final class StoreView implements ReadView {
         return reader.result(revision, wholeRange ? reader.count() : tree.liveCount(query.keys()));
     }
 
-    /** Number of keys. */
+    /** Returns the number of keys that are not deleted. */
     public int liveCount() {
         return tree.liveCount();
     }
@@ -107,7 +111,7 @@ public final class StoreView implements ReadView {
         return events;
     }
 
-    /** Hands over the newest version of every key, in key order, tombstones included. */
+    /** Visits the newest version of every key in key order, including tombstones. */
     void forEachNewest(Consumer<KeyVersion> consumer) {
         forEachNewest(new KeyRange(new byte[0], new byte[0]), newest -> {
             consumer.accept(newest);
@@ -115,12 +119,12 @@ public final class StoreView implements ReadView {
         });
     }
 
-    /** Hands over the newest versions of the keys in a range, until the visitor has had enough. */
+    /** Visits the newest version of each key in a range until the visitor returns false. */
     void forEachNewest(KeyRange range, KeyTree.Visitor visitor) {
         tree.visit(range, visitor);
     }
 
-    /** Hands over every version that is kept, key by key, oldest first within a key. */
+    /** Visits every retained version in key order, oldest first within a key. */
     void forEachVersion(Consumer<KeyVersion> consumer) {
         KeyVersion[] chain = new KeyVersion[16];
         KeyVersion[][] reused = {chain};
@@ -144,7 +148,7 @@ public final class StoreView implements ReadView {
         checkInvariants(Long.MAX_VALUE);
     }
 
-    /** The same for a store whose history after a revision was kept from compaction. */
+    /** Checks the invariants of a store that retains the history after {@code keptAfter} in spite of compaction. */
     public void checkInvariants(long keptAfter) {
         long begin = Math.min(compactedRevision(), keptAfter);
         tree.checkInvariants();

@@ -8,41 +8,45 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps recently used values in memory. Keys, revisions and leases always are in memory; a value that is also on disk
+ * Keeps recently used values in memory. Keys, revisions and leases are always in memory; a value that is also on disk
  * can be evicted and is read again on demand.
  *
  * <p><b>Eviction</b> uses the clock algorithm: a hand moves over the keys in order, clears the reference bit of values
- * that have one and evicts the others. It only runs when the limit is exceeded, after a checkpoint, on the
- * checkpoint's thread. Reading a value sets its bit. An evicted value is cached again when it is read a second time
- * before the hand has passed, so that a full scan does not evict frequently used values. Writes are not affected.
+ * that have one and evicts the others. It only runs when the limit is exceeded, after a checkpoint, on the checkpoint's
+ * thread. Reading a value sets its bit. An evicted value is cached again when it is read a second time before the hand
+ * has passed, so that a full scan does not evict frequently used values. Writes are not affected.
  *
- * <p>If more was written since the last checkpoint than the whole cache holds, the hand would have to pass all keys to find
- * it. Those values are therefore evicted first, in the order in which they were written, unless they have been read.
+ * <p>If more was written since the last checkpoint than the whole cache holds, the hand would have to pass all keys to
+ * find it. Those values are therefore evicted first, in the order in which they were written, unless they have been
+ * read.
  *
  * <p>The clock algorithm approximates LRU: Corbató, A Paging Experiment with the Multics System (1968).
  *
- * <p>Threads: {@link #load} and {@link #read} are thread-safe; {@link #evict} is for one thread at a time, while
- * compaction is held back ({@link MvccStore#pin}).
+ * <p>{@link #load} and {@link #read} are thread-safe. {@link #evict} must be called by one thread at a time, while
+ * compaction is paused ({@link MvccStore#pin}).
  */
 final class ValueCache {
 
-    /** Never evicts. */
+    /** A cache that never evicts. */
     static final ValueCache EVERYTHING = new ValueCache((revisions, places) -> new byte[revisions.length][],
             ValueBudget.UNLIMITED, new ValueCacheStats());
 
-    /** Rounds of the hand at most: the first may find nothing but marks. */
+    /** Maximum number of full sweeps of the clock hand. The first may only clear reference bits. */
     private static final int ROUNDS = 2;
-    /** So much of the budget is made free beyond what has to be, so that what is asked for often can come back. */
+    /**
+     * Eviction frees this fraction (1/n) of the budget in addition to the excess, so that frequently read values can be
+     * cached again.
+     */
     private static final int ROOM_DIVISOR = 16;
 
     private final ValueSource source;
     private final ValueBudget budget;
     private final ValueCacheStats figures;
     private final AtomicLong savedBytes = new AtomicLong();
-    /** What may come back before the hand moves again. */
+    /** Bytes of evicted values that may be cached again before the next eviction. */
     private final AtomicLong roomBytes = new AtomicLong();
     private byte[] hand = new byte[0];
-    /** The place in the history behind what was there at the last eviction. */
+    /** The end position of the event history at the last eviction. */
     private long seenEvents;
 
     ValueCache(ValueSource source, ValueBudget budget, ValueCacheStats figures) {
@@ -56,26 +60,26 @@ final class ValueCache {
         return savedBytes.get();
     }
 
-    /** A version is none any more, and so is its value. */
+    /** Updates the accounting for a version that compaction has removed. */
     void removed(KeyVersion version) {
         savedBytes.addAndGet(-version.leaveCache());
     }
 
-    /** A version came without its value. */
+    /** Updates the accounting for a version that was loaded in evicted form. */
     void cameWithout(KeyVersion version) {
         savedBytes.addAndGet(version.saving());
     }
 
-    /** Reads one whole key-value. Throws {@link CompactedException} if it is nowhere any more. */
+    /** Reads one full key-value from storage. Throws {@link CompactedException} if it was compacted. */
     byte[] read(KeyVersion version) {
         return readSorted(new KeyVersion[]{version})[0];
     }
 
     /**
-     * Replaces versions whose values are not in memory by copies that have them. Throws {@link CompactedException} if a value is nowhere any more, and {@link UncheckedIOException} if it
-     * could not be read.
+     * Replaces the versions whose values are evicted by copies that include them. Throws {@link CompactedException} if
+     * a value was compacted, and {@link UncheckedIOException} if the read fails.
      *
-     * @param wanted whether somebody asked for just these, and may again
+     * @param wanted whether the read counts as a cache access; false for scans, which must not affect the cache
      */
     static void load(KeyVersion[] versions, int count, boolean wanted) {
         int absent = 0;
@@ -91,7 +95,7 @@ final class ValueCache {
         }
     }
 
-    /** Bytes of key-values whose values are not in memory. */
+    /** Returns the total size of the key-values whose values are evicted. */
     static long absentBytes(KeyVersion[] versions, int count) {
         long bytes = 0;
         for (int i = 0; i < count; i++) {
@@ -100,7 +104,7 @@ final class ValueCache {
         return bytes;
     }
 
-    /** Throws {@link ResultTooLargeException} if versions need more values that are not in memory than one result may. */
+    /** Throws {@link ResultTooLargeException} if the evicted values of the versions exceed the limit for one result. */
     void checkSize(KeyVersion[] versions, int count) {
         long bytes = absentBytes(versions, count);
         long limit = budget.resultBytes();
@@ -112,7 +116,7 @@ final class ValueCache {
     private static void loadAbsent(KeyVersion[] versions, int count, int expected, boolean wanted) {
         Integer[] order = new Integer[expected];
         int found = 0;
-        // Others may come or go meanwhile; those that go are read when they are asked for.
+        // Values may be evicted or cached concurrently. Any that this loop misses are read on demand later.
         for (int i = 0; i < count && found < expected; i++) {
             if (!versions[i].isWhole()) {
                 order[found++] = i;
@@ -172,10 +176,10 @@ final class ValueCache {
     }
 
     /**
-     * Lets values go until there are as few in memory as there should be.
+     * Evicts values until memory use is within the budget.
      *
-     * @param view what lies elsewhere too, all of it
-     * @param footprint what the view takes
+     * @param view a view whose values have all been persisted
+     * @param footprint the size of the view
      */
     void evict(StoreView view, Footprint footprint) {
         long allowed = budget.besideIndex(footprint.indexBytes());
@@ -190,7 +194,7 @@ final class ValueCache {
         roomBytes.set(Math.max(0, allowed - (footprint.valueBytes() - savedBytes.get())));
     }
 
-    /** Returns how much it has freed. */
+    /** Evicts unread values written since the last eviction, oldest first; returns the bytes freed. */
     private long releaseNew(EventLog.View events, long bytes) {
         long freed = 0;
         for (long position = Math.max(seenEvents, events.begin()); position < events.end()

@@ -21,17 +21,17 @@ public final class ValueCacheStats {
         evicted.incrementAndGet();
     }
 
-    /** Values that were read from where they lie because they were not in memory. */
+    /** Number of evicted values that were read from storage (cache misses). */
     public long valuesRead() {
         return read.get();
     }
 
-    /** Values that came back to memory. */
+    /** Number of evicted values that were cached again. */
     public long valuesAdmitted() {
         return admitted.get();
     }
 
-    /** Evicted values. */
+    /** Number of values evicted. */
     public long valuesEvicted() {
         return evicted.get();
     }

@@ -7,11 +7,11 @@ import java.io.IOException;
 public interface ValueSource {
 
     /**
-     * Reads whole key-values.
+     * Reads full key-values.
      *
-     * @param modRevisions the revisions that wrote them, ascending
-     * @param subRevisions their places within these
-     * @return as many; null for one that compaction has removed
+     * @param modRevisions their mod revisions, in ascending order
+     * @param subRevisions their sub-revisions
+     * @return one key-value for each revision; null for one that compaction has removed
      */
     byte[][] read(long[] modRevisions, int[] subRevisions) throws IOException;
 }

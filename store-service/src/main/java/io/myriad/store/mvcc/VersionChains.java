@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Links versions that are read from disk, in the order of their revisions, to the versions before them. Only the newest of
- * each key are sorted: old versions of Leases can be many times as many as there are keys.
+ * Links versions that are read from disk in revision order to their predecessors. Only the newest version of each key
+ * is sorted, because old versions of Lease objects can far outnumber the keys.
  */
 final class VersionChains {
     private static final int MIN_SLOTS = 1 << 10;
@@ -14,10 +14,10 @@ final class VersionChains {
     private KeyVersion[] newest = new KeyVersion[MIN_SLOTS];
     private int[] hashes = new int[MIN_SLOTS];
     private int keys;
-    /** Users choose the keys. */
+    /** Random, because clients choose the keys and could otherwise provoke hash collisions. */
     private final long seed = ThreadLocalRandom.current().nextLong();
 
-    /** Adds a version that is newer than those before. */
+    /** Adds a version, which must be newer than all versions added before. */
     void add(KeyVersion version) {
         int hash = version.keyHash(seed);
         int slot = hash & newest.length - 1;
@@ -55,7 +55,7 @@ final class VersionChains {
         }
     }
 
-    /** The newest version of each key, in the order of keys. Ends the use of this object. */
+    /** Returns the newest version of each key, in key order. This object must not be used afterwards. */
     KeyVersion[] newest() {
         int count = 0;
         for (KeyVersion version : newest) {

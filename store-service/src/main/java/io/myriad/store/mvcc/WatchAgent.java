@@ -22,22 +22,24 @@ import io.myriad.store.failpoint.Failpoint;
 /**
  * Sends events to watchers. One thread does all the work, driven by {@link #doWork}; other threads submit tasks to it.
  *
- * <p><b>Idea.</b> There is one history of events ({@link EventLog}), and a watcher is a cursor into it. Each new event
- * is dispatched once, to the watchers that the {@link WatcherIndex} finds. A watcher whose client is slow leaves the
- * index and is <em>behind</em>. When its client is ready again, it reads the history from its cursor in batches and
- * rejoins the index when it has caught up. So no events are queued per watcher, slow watchers do not affect others,
- * and the apply thread only wakes this one.
+ * <p><b>Design.</b> There is one history of events ({@link EventLog}), and a watcher is a cursor into it. Each new
+ * event is dispatched once, to the <em>synced</em> watchers that the {@link WatcherIndex} finds. A watcher whose client
+ * is slow leaves the index and becomes <em>unsynced</em>. When its client is ready again, it reads the history from its
+ * cursor in batches and rejoins the index when it has caught up. So no events are queued per watcher, slow watchers do
+ * not affect others, and the apply thread only has to wake this thread.
  *
  * <p><b>Order.</b> A watcher receives every event of its range from its start revision on, exactly once, in revision
- * order, with all events of a revision together. A progress notification has the last revision dispatched, and is sent
- * only when all watchers of the stream are caught up, so it never overtakes an event.
+ * order, with all events of a revision together. A progress notification carries the last dispatched revision and is
+ * sent only when all watchers of the stream are synced, so it never overtakes an event.
  */
 public final class WatchAgent implements AutoCloseable {
 
-    /** Events examined for one watcher that is behind before the others have their turn. */
+    /** Maximum number of events scanned for one unsynced watcher before the next one gets its turn. */
     static final int SLICE_EVENTS = 10_000;
 
-    /** Bytes of key-values in one response, at least reached before it is sent; a revision is not divided here. */
+    /**
+     * A response is sent once its key-values reach this size. It can be larger, because a revision is never split here.
+     */
     static final int RESPONSE_BYTES = 1 << 20;
 
     private static final long LONGEST_PARK_NANOS = 1_000_000_000L;
@@ -65,8 +67,9 @@ public final class WatchAgent implements AutoCloseable {
     private volatile long dispatchedRevision;
 
     /**
-     * @param views the newest published view
-     * @param progressIntervalNanos how often an idle watcher that asked for it is told the revision; up to a tenth more, at random
+     * @param views supplies the newest published view
+     * @param progressIntervalNanos interval of progress notifications for idle watchers that requested them; up to 10%
+     *         jitter is added
      */
     public WatchAgent(Supplier<StoreView> views, long progressIntervalNanos, LongSupplier nanoTime, Random random) {
         this.views = views;
@@ -80,12 +83,14 @@ public final class WatchAgent implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("store-watch").daemon().unstarted(this::run);
     }
 
-    /** Does the work on a thread of its own. */
+    /** Starts the agent's thread. */
     public void start() {
         thread.start();
     }
 
-    /** The revision up to which events were dispatched; compaction must leave later ones in the history. Any thread. */
+    /**
+     * Returns the last revision dispatched to watchers; compaction must leave later events in the history. Thread-safe.
+     */
     public long dispatchedRevision() {
         return dispatchedRevision;
     }
@@ -98,7 +103,7 @@ public final class WatchAgent implements AutoCloseable {
         return watchers;
     }
 
-    /** Watchers that are behind. */
+    /** Returns the number of unsynced (slow) watchers. */
     public int slowWatchers() {
         return slowWatchers;
     }
@@ -107,7 +112,7 @@ public final class WatchAgent implements AutoCloseable {
         return eventsSent;
     }
 
-    /** New events are published. Any thread; cheap. */
+    /** Signals that new events were published. Thread-safe and cheap. */
     public void wake() {
         if (parked) {
             LockSupport.unpark(thread);
@@ -119,7 +124,7 @@ public final class WatchAgent implements AutoCloseable {
         wake();
     }
 
-    /** Opens a stream. Any thread. */
+    /** Opens a watch stream. Thread-safe. */
     public Stream open(WatchSink sink) {
         Stream stream = new Stream(sink);
         submit(stream::register);
@@ -149,9 +154,10 @@ public final class WatchAgent implements AutoCloseable {
     }
 
     /**
-     * One turn: tasks, new events, a slice of history for each watcher that is behind, progress. For who has not called {@link #start}.
+     * Runs one iteration: submitted tasks, new events, a batch of history for each unsynced watcher, and progress
+     * notifications. For callers that do not use {@link #start}.
      *
-     * @return whether there may be more to do at once
+     * @return whether more work may be ready
      */
     public boolean doWork() {
         boolean worked = false;
@@ -165,7 +171,7 @@ public final class WatchAgent implements AutoCloseable {
         return worked;
     }
 
-    /** Brings what is new to the watchers that are caught up. */
+    /** Dispatches new events to the synced watchers. */
     private boolean dispatch() {
         StoreView newest = views.get();
         if (newest == view) {
@@ -199,7 +205,10 @@ public final class WatchAgent implements AutoCloseable {
         return true;
     }
 
-    /** A snapshot from the leader replaced the store: what lies between may be compacted there, so every watcher looks for itself. */
+    /**
+     * Marks watchers as unsynced after a snapshot from the leader has replaced the store. The revisions in between may
+     * be compacted in the snapshot, so each watcher must read the history from its own cursor.
+     */
     private void rereadAll() {
         for (Stream stream : byProgress) {
             for (Watcher watcher : stream.byId.values()) {
@@ -234,7 +243,7 @@ public final class WatchAgent implements AutoCloseable {
         touched.clear();
     }
 
-    /** Whether the watcher is still there. */
+    /** Sends the collected events; returns false if the watcher was canceled. */
     private boolean send(Watcher watcher, long revision) {
         eventsSent++;
         try {
@@ -250,7 +259,9 @@ public final class WatchAgent implements AutoCloseable {
         return false;
     }
 
-    /** The watcher's cursor stays before what could not be sent, so that it is read from history later. */
+    /**
+     * Marks a watcher as unsynced. Its cursor stays before the unsent events, which are read from the history later.
+     */
     private void fallBehind(Watcher watcher) {
         watcher.nextRevision = Math.max(watcher.nextRevision, watcher.firstCollected(dispatched + 1));
         watcher.drop();
@@ -260,7 +271,7 @@ public final class WatchAgent implements AutoCloseable {
         slowWatchers = behind.size();
     }
 
-    /** Gives each watcher that is behind, and whose client is ready, a slice of history. */
+    /** Sends a batch of history to each unsynced watcher whose client is ready. */
     private boolean catchUp() {
         boolean more = false;
         for (int left = behind.size(); left > 0; left--) {
@@ -294,7 +305,7 @@ public final class WatchAgent implements AutoCloseable {
         return more;
     }
 
-    /** Sends one slice of history; true when the watcher has everything that was dispatched. */
+    /** Sends one batch of history; returns true if the watcher has caught up with the dispatched revision. */
     private boolean slice(Watcher watcher) {
         EventLog.View events = view.events();
         long position = events.positionOf(watcher.nextRevision);
@@ -374,7 +385,7 @@ public final class WatchAgent implements AutoCloseable {
             submit(() -> doCreate(requestedId, spec));
         }
 
-        /** Answers that a watcher is not created, for a reason that the agent does not know of. */
+        /** Rejects a create request for a reason determined by the caller. */
         public void refuse(String reason) {
             submit(() -> {
                 if (open) {
@@ -435,7 +446,7 @@ public final class WatchAgent implements AutoCloseable {
             });
         }
 
-        /** Asks for the revision up to which this stream has everything; answered as soon as all its watchers are caught up. */
+        /** Requests a progress notification for the stream. It is sent as soon as all its watchers are synced. */
         public void requestProgress() {
             submit(() -> {
                 Failpoint.BEFORE_PROGRESS_IF_SYNC.hit();
@@ -445,12 +456,12 @@ public final class WatchAgent implements AutoCloseable {
             });
         }
 
-        /** The client can take more. */
+        /** Signals that the client can receive more responses. */
         public void ready() {
             submit(() -> {});
         }
 
-        /** The client is gone. */
+        /** Closes the stream and removes its watchers. */
         public void close() {
             submit(() -> {
                 if (open) {

@@ -15,7 +15,7 @@ public final class Watcher {
     final WatchAgent.Stream stream;
     /** The first revision that was not delivered. */
     long nextRevision;
-    /** Whether it sees events as they happen; otherwise it is behind and reads history. */
+    /** Whether the watcher receives new events as they are dispatched. An unsynced watcher reads from the history. */
     boolean synced;
     /** Whether something was sent since the last progress notification was due. */
     boolean sentSinceProgress;
@@ -51,7 +51,7 @@ public final class Watcher {
         return spec;
     }
 
-    /** Adds an event to the response being put together; true if it is the first. */
+    /** Adds an event to the pending response; returns true if it is the first. */
     boolean collect(KeyVersion event) {
         if (collectedCount == collected.length) {
             collected = Arrays.copyOf(collected, Math.max(4, collectedCount * 2));
@@ -64,12 +64,12 @@ public final class Watcher {
         return collectedCount > 0;
     }
 
-    /** Revision of the first event collected; {@code fallback} if there is none. */
+    /** Returns the revision of the first pending event, or {@code fallback} if there is none. */
     long firstCollected(long fallback) {
         return collectedCount == 0 ? fallback : collected[0].modRevision();
     }
 
-    /** Sends what was collected. Throws {@link CompactedException} if it is gone. */
+    /** Sends the pending events. Throws {@link CompactedException} if their values were compacted. */
     void flush(long revision) {
         KeyVersion[] events = collected;
         int count = collectedCount;
@@ -79,7 +79,7 @@ public final class Watcher {
         stream.sink.events(this, events, count, revision);
     }
 
-    /** Forgets what was collected. The history still has it. */
+    /** Discards the pending events. They can be read from the history again. */
     void drop() {
         collected = NONE;
         collectedCount = 0;

@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which watchers want a key. Watchers of a single key are found by hash; those of a range in an interval tree: a treap ordered by the range's beginning (and end), each node
- * knowing the furthest end below it, so that a subtree which ends before the key is not entered. Watchers of the same range share a node. A look-up costs
- * O(log ranges + matches). One thread.
+ * Finds the watchers of a key. Single-key watchers are in a hash map, range watchers in an interval tree: a treap
+ * ordered by range start (then end), in which each node stores the greatest range end of its subtree, so that subtrees
+ * ending before the key are skipped. Watchers of the same range share a node. A lookup costs O(log ranges + matches).
+ * Not thread-safe.
  */
 final class WatcherIndex {
 
@@ -22,7 +23,7 @@ final class WatcherIndex {
     private @Nullable Node root;
     private int size;
 
-    /** A key by content. Also the probe of a look-up, so its array may belong to a larger one. */
+    /** A key that is compared by content. It is also used for lookups, so it may be a slice of a larger array. */
     private record Key(byte[] array, int offset, int length) {
         static Key of(Slice key) {
             return new Key(key.array(), key.offset(), key.length());
@@ -46,7 +47,7 @@ final class WatcherIndex {
 
     private static final class Node {
         final byte[] from;
-        /** Null: unbounded. */
+        /** The range end; null if the range is unbounded. */
         final byte @Nullable [] to;
         final int priority;
         final List<Watcher> watchers = new ArrayList<>(1);
@@ -123,7 +124,7 @@ final class WatcherIndex {
         }
     }
 
-    /** Hands over every watcher whose range holds the event's key. */
+    /** Visits every watcher whose range contains the event's key. */
     void forEachWatching(KeyVersion event, Consumer<Watcher> consumer) {
         if (!singles.isEmpty()) {
             List<Watcher> watchers = singles.get(Key.of(event.keySlice()));

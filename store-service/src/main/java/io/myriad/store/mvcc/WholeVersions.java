@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Iterates over versions with their values. Values that are not in memory are read in batches, so memory is needed for
- * only a few at a time. Versions should be in revision order, because then each page is read once. See {@link
- * KeyVersion#keyValue} for what can happen during a read.
+ * Iterates over versions with their values. Evicted values are read in batches, so only a few are in memory at a time.
+ * Versions should be in revision order, so that each page is read once. The iterator throws the exceptions of
+ * {@link KeyVersion#keyValue}.
  */
 final class WholeVersions implements Iterable<KeyVersion> {
 
     private static final int MAX_VERSIONS = 512;
-    /** A batch ends with the version that makes it as large. */
+    /** A batch ends once its versions reach this size. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final List<KeyVersion> versions;

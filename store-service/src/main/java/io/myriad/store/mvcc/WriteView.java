@@ -18,9 +18,12 @@ public interface WriteView extends ReadView {
     @Nullable
     KeyVersion put(byte[] key, Slice value, long lease);
 
-    /** Deletes all keys of a range and returns their last key-values in key order, in the array up to the first null. */
+    /**
+     * Deletes all keys of a range and returns their previous key-values in key order. The first null, if any, ends the
+     * array's content.
+     */
     KeyVersion[] deleteRange(KeyRange range);
 
-    /** Ends the transaction. Readers see it with the store's next {@link RevisionStore#publish}. */
+    /** Commits the transaction. It becomes visible to readers with the next {@link RevisionStore#publish}. */
     void commit();
 }

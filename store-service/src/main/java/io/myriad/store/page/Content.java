@@ -2,15 +2,18 @@ package io.myriad.store.page;
 
 import java.nio.ByteBuffer;
 
-/** What an entry of a tree node has beside its key: a value, or where a value or the node below lies; or, while a transaction edits it, the node below itself. */
+/**
+ * The payload of a tree node's entry: an inline value, a reference to a value or child node, or the child node itself
+ * while a transaction edits it.
+ */
 sealed interface Content permits Content.Inline, Content.Run, Extent, TreeNode {
 
-    /** Bytes that it takes in its node's page. */
+    /** Returns the encoded size in the node's page. */
     int encodedBytes();
 
     void encode(ByteBuffer target);
 
-    /** A value that is short enough to lie in its leaf. Not copied, never modified. */
+    /** A value that is short enough to be stored in its leaf. The array is not copied and never modified. */
     record Inline(byte[] bytes) implements Content {
         @Override
         public int encodedBytes() {
@@ -24,10 +27,11 @@ sealed interface Content permits Content.Inline, Content.Run, Extent, TreeNode {
     }
 
     /**
-     * A value that is too long for its leaf.
+     * A value that is too long for its leaf and is stored in a run of overflow pages.
      *
-     * @param extent where the run lies that it is in
-     * @param rest its last bytes, which would need a page of their own, and lie in the leaf behind the extent. Never modified
+     * @param extent the location of the run
+     * @param rest the value's last bytes, which would only partly fill a page and are stored in the leaf after the
+     *         extent; never modified
      */
     record Run(Extent extent, byte[] rest) implements Content {
         @Override

@@ -2,7 +2,9 @@ package io.myriad.store.page;
 
 import java.io.IOException;
 
-/** A page is corrupt: its checksum does not match or its content is invalid. Its data is lost; none of it was returned. */
+/**
+ * A page is corrupt: its checksum does not match or its content is invalid. Its data is lost; none of it was returned.
+ */
 public final class CorruptPageException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +16,7 @@ public final class CorruptPageException extends IOException {
         this.page = page;
     }
 
-    /** The page; of a run, its first. */
+    /** Returns the number of the corrupt page, or of the first page of the corrupt run. */
     public int page() {
         return page;
     }

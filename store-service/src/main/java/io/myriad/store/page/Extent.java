@@ -3,13 +3,13 @@ package io.myriad.store.page;
 import java.nio.ByteBuffer;
 
 /**
- * A reference to a run of pages: first page, length in bytes, and CRC-32C of its content. Because the checksum is
- * stored in the reference and not in the run, it detects not only torn and flipped bytes but also stale content, when
- * a disk has lost a write. ZFS stores checksums in the same way.
+ * A reference to a run of contiguous pages: first page, length in bytes, and CRC-32C of its content. Because the
+ * checksum is stored in the reference and not in the run, it detects not only torn and flipped bytes but also stale
+ * content, when a disk has lost a write. ZFS stores checksums in the same way.
  *
- * @param page the first page; 0, which is never a run's, for no run
+ * @param page the first page; 0 for a null reference, since no run starts at page 0
  * @param bytes length of the content, 0 to {@link #MAX_BYTES}
- * @param values whether there are runs below this one that hold values
+ * @param values whether the referenced subtree has values in overflow runs
  */
 record Extent(int page, int bytes, int checksum, boolean values) implements Content {
 
@@ -17,7 +17,7 @@ record Extent(int page, int bytes, int checksum, boolean values) implements Cont
 
     static final int ENCODED_BYTES = 12;
 
-    /** The longest content of a run. */
+    /** Maximum length of a run's content. */
     static final int MAX_BYTES = 1 << 30;
 
     private static final int VALUES_FLAG = 1 << 31;
@@ -43,7 +43,7 @@ record Extent(int page, int bytes, int checksum, boolean values) implements Cont
         target.putInt(page).putInt(values ? bytes | VALUES_FLAG : bytes).putInt(checksum);
     }
 
-    /** Reads one from where a buffer stands. */
+    /** Reads an extent at the buffer's position. */
     static Extent decode(ByteBuffer source) {
         int at = source.position();
         source.position(at + ENCODED_BYTES);

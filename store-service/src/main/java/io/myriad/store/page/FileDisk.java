@@ -11,14 +11,25 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.myriad.store.disk.DurableFile;
 
-/** A {@link PageDisk} in a file. Reading threads must not be interrupted: that would close the channel for all. */
+/**
+ * A {@link PageDisk} backed by a file. Reading threads must not be interrupted, because that closes the channel for all
+ * threads.
+ */
 final class FileDisk implements PageDisk {
 
-    /** Maximum amount left to the system's write-back: an fsync of the log on the same disk would wait for all of it. */
+    /**
+     * Maximum number of bytes written between two fsyncs. An fsync of the Raft log on the same disk waits for all
+     * unsynced data.
+     */
     private static final int PIECE_BYTES = 256 << 10;
-    /** As much if that would take too long: the disk is faster with few forces. */
+    /**
+     * Maximum number of bytes between two fsyncs when writes are not throttled. Fewer fsyncs give a higher throughput.
+     */
     private static final int HURRIED_PIECE_BYTES = 4 << 20;
-    /** After each piece the disk is left to others for as long as the piece took, but not longer than this. */
+    /**
+     * After each fsync the writer pauses for as long as the fsync took, to leave disk bandwidth to the Raft log, but at
+     * most this long.
+     */
     private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path path;
@@ -32,13 +43,13 @@ final class FileDisk implements PageDisk {
         this.channel = channel;
     }
 
-    /** Writes the first bytes of a file. */
+    /** Writes the initial content of a new file. */
     @FunctionalInterface
     interface Formatter {
         void format(PageDisk disk) throws IOException;
     }
 
-    /** Opens a file. One that does not exist appears formatted. */
+    /** Opens a file. If it does not exist, it is created and formatted atomically. */
     static FileDisk open(Path path, Formatter formatter) throws IOException {
         if (!Files.exists(path)) {
             DurableFile.replace(path, channel -> formatter.format(new FileDisk(path, channel)));
@@ -108,7 +119,7 @@ final class FileDisk implements PageDisk {
 
     @Override
     public void force() throws IOException {
-        // With the file's length, which the data's pages are no use without.
+        // Sync the metadata too: new pages are unreachable without the new file length.
         channel.force(true);
         unforced = 0;
     }

@@ -3,8 +3,8 @@ package io.myriad.store.page;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A committed state of the file and its number of readers. The writer retires states without readers; a reader that
- * arrives too late for one uses the newest. Thread-safe.
+ * A committed state of the page file with a count of its readers. The writer retires states that have no readers; a
+ * reader that finds a state retired uses the newest one. Thread-safe.
  */
 final class FileState {
 
@@ -21,7 +21,7 @@ final class FileState {
         return meta;
     }
 
-    /** One reader more; false if the state was retired. */
+    /** Registers a reader; returns false if the state has been retired. */
     boolean enter() {
         return readers.getAndUpdate(count -> count == RETIRED ? RETIRED : count + 1) != RETIRED;
     }
@@ -30,7 +30,7 @@ final class FileState {
         readers.getAndDecrement();
     }
 
-    /** Lets no reader in any more, if there is none. */
+    /** Closes this state to new readers if none is active; returns whether it is retired. */
     boolean retire() {
         return readers.compareAndSet(0, RETIRED);
     }

@@ -3,57 +3,63 @@ package io.myriad.store.page;
 import java.util.Arrays;
 
 /**
- * The free pages of a file, as runs of neighbours, in a <em>segregated free list</em>.
+ * The free pages of a file, kept as runs of contiguous pages in a <em>segregated free list</em>.
  *
- * <p><b>Idea.</b> Runs shorter than {@value #LONG} pages have a bucket for each length; a bitmap of two words says which buckets hold any, so the first length that fits is an
- * instruction or two away. A bucket is a {@link PageSet}, which gives its lowest page at once. Longer runs are in an ordered map ({@link LongRuns}). What is allocated is always the lowest of the
- * shortest runs that fit; the rest of the run goes back to the bucket of its new length. Low addresses fill first, so the end of the file empties, and can be cut off.
+ * <p><b>Design.</b> Runs shorter than {@value #LONG} pages have one bucket per length. A two-word bitmap marks the
+ * non-empty buckets, so finding the smallest length that fits takes one or two instructions. A bucket is a
+ * {@link PageSet}, which finds its lowest page in constant time. Longer runs are in an ordered map ({@link LongRuns}).
+ * Allocation is best fit: it takes the lowest of the shortest runs that fit, and puts the remainder into the bucket for
+ * its new length. Low addresses fill first, so the end of the file becomes free and can be truncated.
  *
- * <p><b>Merging.</b> One byte a page, the <em>tag</em>, tells a run's length at its first and its last page and is 0 elsewhere. The pages before and after a run that is released are in use or
- * the end of a free run, so two tags decide what it grows together with.
+ * <p><b>Coalescing.</b> One byte per page, the <em>boundary tag</em>, holds a free run's length at its first and last
+ * page and is 0 elsewhere. The pages before and after a released run are either in use or the end of a free run, so two
+ * tags tell which runs it merges with.
  *
- * <p><b>Invariants.</b> Every free page is in just one run; no two runs touch; a tag is not 0 only at the ends of a free run; the buckets' bitmap has a bit for each bucket that holds a run.
+ * <p><b>Invariants.</b> Every free page is in exactly one run; no two runs are adjacent; tags are non-zero only at the
+ * ends of free runs; the bitmap has a bit set for each non-empty bucket.
  *
- * <p><b>Cost.</b> Allocating and releasing touch a few words, whatever the file's size or its fragmentation: O(1) for short runs, O(log of the number of long runs) for long ones. Memory:
- * a byte for each page of the file (a four-thousandth), and the buckets' blocks. One thread.
+ * <p><b>Cost.</b> Allocating and releasing touch a few words, regardless of file size and fragmentation: O(1) for short
+ * runs, O(log of the number of long runs) for long ones. Memory: one byte per page of the file, plus the buckets'
+ * blocks. Not thread-safe.
  *
- * <p><b>Example.</b> Of ten pages 2, 3, 4 and 7 are free: tags {@code 0 0 3 0 3 0 0 1 0 0}, bucket 3 holds page 2, bucket 1 page 7, bitmap {@code 1010}. Allocating two pages finds bucket 3
- * (the first bit from bit 2 on), gives 2 and leaves {@code 0 0 0 0 1 0 0 1 0 0}: bucket 1 holds 4 and 7. Releasing 5 and 6 meets the tags of 4 and 7 and makes one run of four pages
- * that begins at 4.
+ * <p><b>Example.</b> Pages 2, 3, 4 and 7 of ten are free: the tags are {@code 0 0 3 0 3 0 0 1 0 0}, bucket 3 holds page
+ * 2, bucket 1 holds page 7, and the bitmap is {@code 1010}. Allocating two pages finds bucket 3 (the first set bit from
+ * bit 2 on), returns 2 and leaves {@code 0 0 0 0 1 0 0 1 0 0}: bucket 1 holds 4 and 7. Releasing 5 and 6 finds the tags
+ * of 4 and 7 and creates one run of four pages that starts at 4.
  *
- * <p>Pages that a reader may still look at are not given to this list: {@link PinnedRuns} keeps them until then.
+ * <p>Pages that a reader may still access are not in this list; {@link PinnedRuns} holds them until the reader closes.
  *
- * <p>Segregated fits are described in Wilson, Johnstone, Neely, Boles: Dynamic Storage Allocation, A Survey and Critical Review (1995); tags at both ends are Knuth's (The Art of Computer
- * Programming 1, 2.5).
+ * <p>Segregated fits are described in Wilson, Johnstone, Neely, Boles: Dynamic Storage Allocation, A Survey and
+ * Critical Review (1995); boundary tags are Knuth's (The Art of Computer Programming 1, 2.5).
  */
 public final class FreeList {
 
-    /** Runs of so many pages and more have no bucket of their own. */
+    /** Runs of at least this many pages are kept in {@link LongRuns} instead of a bucket. */
     static final int LONG = 127;
 
-    /** The longest file, in pages: 8 TiB. */
+    /** Maximum file size in pages (8 TiB). */
     public static final int MAX_PAGES = Integer.MAX_VALUE - 8;
 
-    /** Allocating gives this when no run is long enough. */
+    /** The result of an allocation when no free run is long enough. */
     public static final int NONE = -1;
 
     private final PageSet[] buckets = new PageSet[LONG];
     private final LongRuns longRuns = new LongRuns();
-    /** Bit n: bucket n holds a run; those from 64 on are in the second word. */
+    /** Bit n is set if bucket n is not empty. Buckets from 64 on are in the second word. */
     private long filled;
     private long filledHigh;
     private byte[] tags;
     private int pages;
     private long freePages;
 
-    /** No page of a file of so many pages is free. */
+    /** Creates the free list of a file whose pages are all in use. */
     public FreeList(int pages) {
         this.pages = pages;
         this.tags = new byte[Math.max(pages, 1024)];
         Arrays.setAll(buckets, length -> new PageSet());
     }
 
-    /** How many pages the file has, free or not. */
+    /** Returns the total number of pages in the file. */
     public int pages() {
         return pages;
     }
@@ -71,7 +77,7 @@ public final class FreeList {
         return runs;
     }
 
-    /** The file has got longer; its new pages are in use. At most {@link #MAX_PAGES}. */
+    /** Records that the file has grown, to at most {@link #MAX_PAGES}. The new pages are in use. */
     public void extend(int newPages) {
         if (newPages < pages || newPages > MAX_PAGES) {
             throw new IllegalArgumentException(
@@ -84,9 +90,9 @@ public final class FreeList {
     }
 
     /**
-     * Takes a run of pages.
+     * Allocates a run of pages.
      *
-     * @return its first page, or {@link #NONE} when no free run is that long
+     * @return its first page, or {@link #NONE} if no free run is long enough
      */
     public int allocate(int length) {
         checkLength(length);
@@ -95,14 +101,20 @@ public final class FreeList {
         return start == NONE ? NONE : take(start, length);
     }
 
-    /** Takes a run of pages as low as the buckets know one, if it begins before {@code limit}, or gives {@link #NONE}: for moving what lies high in the file down. */
+    /**
+     * Allocates the lowest candidate run that fits if it starts before page {@code limit}; otherwise returns
+     * {@link #NONE}. Defragmentation uses this to move data toward the start of the file.
+     */
     public int allocateBelow(int length, int limit) {
         checkLength(length);
         int lowest = lowest(length);
         return lowest >= limit ? NONE : take(lowest, length);
     }
 
-    /** The lowest run among the lowest of each bucket and the shortest long one that fits; the highest number if there is none. */
+    /**
+     * Returns the lowest start among the first run of each bucket that fits and the best-fitting long run;
+     * {@code Integer.MAX_VALUE} if no run fits.
+     */
     private int lowest(int length) {
         int longRun = longRuns.firstFitting(length);
         int lowest = longRun == NONE ? Integer.MAX_VALUE : longRun;
@@ -117,7 +129,7 @@ public final class FreeList {
         return lowest(length) < limit;
     }
 
-    /** The first bucket that holds a run at least so long; {@link #LONG} if none does. */
+    /** Returns the first non-empty bucket for runs of at least this length, or {@link #LONG} if there is none. */
     private int firstFilled(int length) {
         if (length >= LONG) {
             return LONG;
@@ -130,7 +142,7 @@ public final class FreeList {
         return high == 0 ? LONG : Long.SIZE + Long.numberOfTrailingZeros(high);
     }
 
-    /** Says whether a bucket holds a run. */
+    /** Sets or clears a bucket's bit in the bitmap. */
     private void mark(int bucket, boolean isFilled) {
         long bit = 1L << bucket;
         if (bucket < Long.SIZE) {
@@ -140,7 +152,7 @@ public final class FreeList {
         }
     }
 
-    /** Takes the first pages of the free run that begins here, which has as many. */
+    /** Allocates the first {@code length} pages of the free run at {@code start}, which must be long enough. */
     private int take(int start, int length) {
         int found = remove(start);
         if (found > length) {
@@ -151,9 +163,10 @@ public final class FreeList {
     }
 
     /**
-     * Gives back a run of pages that are in use; it need not be a run as it was allocated.
+     * Frees a run of used pages. It need not match an earlier allocation.
      *
-     * @throws IllegalStateException if it begins or ends at an end of a free run; pages within a free run are not noticed, the caller's books are to rule that out
+     * @throws IllegalStateException if its first or last page is the boundary of a free run. Freeing pages inside a
+     *         free run is not detected; the caller must prevent it
      */
     public void release(int start, int length) {
         checkLength(length);
@@ -178,7 +191,7 @@ public final class FreeList {
         freePages += length;
     }
 
-    /** Cuts free pages off the end of the file; returns how many pages it has now. */
+    /** Removes the free pages at the end of the file; returns the new number of pages. */
     public int cutTail() {
         if (pages > 0 && tags[pages - 1] != 0) {
             int tag = tags[pages - 1];
@@ -195,7 +208,7 @@ public final class FreeList {
         void accept(int start, int length);
     }
 
-    /** Hands over all free runs, lowest first. */
+    /** Visits all free runs in ascending order. */
     public void forEach(RunConsumer consumer) {
         for (int page = 0; page < pages;) {
             int length = lengthAt(page);
@@ -206,7 +219,7 @@ public final class FreeList {
         }
     }
 
-    /** The length of the free run that begins here; 0 if none does. */
+    /** Returns the length of the free run that starts at a page, or 0 if none starts there. */
     private int lengthAt(int start) {
         return tags[start] == LONG ? longRuns.lengthAt(start) : tags[start];
     }
@@ -252,7 +265,7 @@ public final class FreeList {
         }
     }
 
-    /** Throws unless tags, buckets and bitmap agree and no two runs touch. For tests: looks at every page. */
+    /** Throws unless tags, buckets and bitmap agree and no two runs are adjacent. For tests; it scans every page. */
     void checkInvariants() {
         long found = 0;
         int runs = 0;

@@ -5,12 +5,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Free runs too long for a bucket of their own, by position and by length. There are few, so the cost of ordered maps
- * does not matter. For one thread.
+ * Free runs that are too long for a bucket, indexed by position and by length. There are few, so the cost of ordered
+ * maps does not matter. Not thread-safe.
  */
 final class LongRuns {
     private final TreeMap<Integer, Integer> byStart = new TreeMap<>();
-    /** Length and start in one number, so that its order is shortest first, and lowest first among those of one length. */
+    /** Length and start page packed into one long, so that runs sort by length and then by position. */
     private final TreeSet<Long> byLength = new TreeSet<>();
 
     int size() {
@@ -39,7 +39,7 @@ final class LongRuns {
         return length;
     }
 
-    /** Where the run begins that has this page as its last. */
+    /** Returns the first page of the run that ends at {@code lastPage}. */
     int startOfRunEndingAt(int lastPage) {
         Map.Entry<Integer, Integer> run = byStart.floorEntry(lastPage);
         if (run == null || run.getKey() + run.getValue() - 1 != lastPage) {
@@ -48,7 +48,10 @@ final class LongRuns {
         return run.getKey();
     }
 
-    /** Where the lowest of the shortest runs of at least this length begins; -1 if there is none. */
+    /**
+     * Returns the first page of the best-fitting run (shortest, then lowest) of at least this length, or -1 if there is
+     * none.
+     */
     int firstFitting(int length) {
         Long found = byLength.ceiling(key(0, length));
         return found == null ? -1 : (int) (long) found;

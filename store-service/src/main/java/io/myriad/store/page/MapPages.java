@@ -16,7 +16,10 @@ import java.util.List;
  */
 final class MapPages {
 
-    /** Entries of the index beyond those that are needed when its run is taken: taking the last pages may begin one more chunk. */
+    /**
+     * Extra index entries reserved when the index's run is allocated, because the final allocations may add another
+     * chunk.
+     */
     private static final int SPARE_CHUNKS = 2;
 
     private final Pages pages;
@@ -27,7 +30,7 @@ final class MapPages {
         this.pages = pages;
     }
 
-    /** Reads the map of a state. */
+    /** Reads the page map that a meta page refers to. */
     PageMap load(MetaPage meta) throws IOException {
         PageMap map = new PageMap();
         map.resize(meta.pages());
@@ -52,7 +55,7 @@ final class MapPages {
         return map;
     }
 
-    /** The page of a chunk; none if it was not saved yet. */
+    /** Returns the location of a chunk, or the null extent if it has not been saved yet. */
     Extent chunk(int chunk) {
         return chunk < chunks.size() ? chunks.get(chunk) : Extent.NONE;
     }
@@ -61,7 +64,7 @@ final class MapPages {
         return index;
     }
 
-    /** Pages that saving takes now. */
+    /** Returns the number of pages that saving the map would need now. */
     int pagesToSave(PageMap map) {
         return map.changed().cardinality() + indexPages(map);
     }
@@ -74,7 +77,10 @@ final class MapPages {
         return Extent.pagesFor(indexBytes(map.chunks() + SPARE_CHUNKS));
     }
 
-    /** Writes changed chunks and returns the position of the index. The map must not change after that until the state is committed. */
+    /**
+     * Writes changed chunks and returns the position of the index. The map must not change after that until the state
+     * is committed.
+     */
     Extent save(PageSpace space) throws IOException {
         PageMap map = space.map();
         while (chunks.size() > map.chunks()) {

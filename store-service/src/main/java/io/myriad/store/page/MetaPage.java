@@ -5,30 +5,34 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two pages that say what the file's state is. A state is in the file when its meta page is: everything that belongs to it, the place in the log that it is the result
- * of included, counts from that moment, all at once.
+ * One of the two meta pages, which point to the current state of the file. Writing a meta page atomically commits a
+ * state together with its applied index.
  *
- * <p>Layout, big-endian: magic 8 bytes, format 4, page size 4, transaction 8, applied index 8, applied term 8, root of the tree 12, index of the page map 12, pages of the file 4, zeros,
- * and in the last four bytes the CRC32C of the rest.
+ * <p>Layout, big-endian, with sizes in bytes: magic 8, format 4, page size 4, transaction ID 8, applied index 8,
+ * applied term 8, root of the tree 12, index of the page map 12, number of pages 4, zeros, and in the last four bytes
+ * the CRC-32C of the rest.
  *
- * @param transaction number of the transaction that wrote the state; the page is its lowest bit
- * @param appliedIndex place in the log of the last entry that the state is the result of
+ * @param transaction ID of the transaction that wrote the state; its lowest bit selects the meta page
+ * @param appliedIndex index of the last Raft log entry applied to the state
  * @param appliedTerm term of that entry
- * @param root the tree's root node; none if the tree is empty
- * @param mapIndex where the chunks of the page map lie
- * @param pages length of the file in pages; what is free at its end may have been cut off since
+ * @param root the tree's root node; the null extent if the tree is empty
+ * @param mapIndex location of the index of the page map's chunks
+ * @param pages length of the file in pages; free pages at its end may have been truncated since
  */
 record MetaPage(long transaction, long appliedIndex, long appliedTerm, Extent root, Extent mapIndex, int pages) {
 
     static final int PAGES = 2;
 
     private static final long MAGIC = 0x4D5952504147450AL;
-    /** 1 had all of a long value in its run. It is read, and what is written from then on is in this format. */
+    /**
+     * The current file format. Format 1 stored a long value entirely in its run; such files are still read, and new
+     * transactions write format 2.
+     */
     private static final int FORMAT = 2;
     private static final int OLDEST_FORMAT = 1;
     private static final int CHECKSUM_OFFSET = Pages.PAGE_BYTES - Integer.BYTES;
 
-    /** The page that a transaction's meta goes to. */
+    /** Returns the number of the meta page that this transaction writes. */
     int page() {
         return (int) (transaction & 1);
     }
@@ -44,7 +48,7 @@ record MetaPage(long transaction, long appliedIndex, long appliedTerm, Extent ro
         return page.clear();
     }
 
-    /** Reads a page; null if it is not whole. */
+    /** Decodes a meta page; returns null if it is invalid. */
     static @Nullable MetaPage decode(ByteBuffer page) {
         if (page.remaining() < Pages.PAGE_BYTES
                 || page.getInt(CHECKSUM_OFFSET) != Pages.checksum(page.slice(0, CHECKSUM_OFFSET))
@@ -59,7 +63,7 @@ record MetaPage(long transaction, long appliedIndex, long appliedTerm, Extent ro
         return format >= OLDEST_FORMAT && format <= FORMAT;
     }
 
-    /** Why a file of which no meta page is whole cannot be read. */
+    /** Returns the error message for a file without a valid meta page. */
     static String problem(ByteBuffer firstPage) {
         if (firstPage.limit() < Pages.PAGE_BYTES || firstPage.getLong(0) != MAGIC) {
             return "not a page file, or both meta pages are invalid";

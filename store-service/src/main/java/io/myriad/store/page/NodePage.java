@@ -5,15 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A tree node as it lies in its page, read in place. After the header (see {@link RunKind}) comes an array of two bytes an entry, where the entry begins, for searching; then the entries,
- * ascending by key: length of the key, 2 bytes; length of the value, 4, of which the highest bit says that a run's {@link Extent} lies in the value's place, and behind it the value's last bytes if
- * they are not in the run; key; value. Entries of inner nodes are extents of the nodes below, with a key that no key below is less than.
+ * A tree node in its on-disk form, read in place. The header (see {@link RunKind}) is followed by an array of two-byte
+ * entry offsets for binary search, then by the entries in key order. An entry consists of key length (2 bytes), value
+ * length (4 bytes), key and value. If the highest bit of the value length is set, the value is replaced by the
+ * {@link Extent} of its run, followed by any trailing bytes that are not in the run. In an inner node, each entry has
+ * the extent of a child and a lower bound for the child's keys.
  *
- * <p>Reading it makes no objects beside those it returns. Immutable; any thread.
+ * <p>Reading allocates only the returned objects. Immutable and thread-safe.
  */
 final class NodePage {
 
-    /** Bytes that an entry takes beside its key and value. */
+    /** Size of an entry in addition to its key and value. */
     static final int ENTRY_OVERHEAD = 2 + 2 + 4;
 
     private static final int KEY_OFFSET = 6;
@@ -33,13 +35,13 @@ final class NodePage {
         return of(pages.read(extent), extent, pages);
     }
 
-    /** The node in a page's content, which is not copied. */
+    /** Wraps the content of a page without copying it. */
     static NodePage of(ByteBuffer content, Extent extent, Pages pages) throws IOException {
         RunKind.NODE.expect(content, extent.page(), pages);
         return new NodePage(content);
     }
 
-    /** 0 for a leaf. */
+    /** Returns the node's height above the leaves; 0 for a leaf. */
     int level() {
         return level;
     }
@@ -61,7 +63,7 @@ final class NodePage {
         return Arrays.copyOfRange(content.array(), at + KEY_OFFSET, at + KEY_OFFSET + keyLength(at));
     }
 
-    /** Order of an entry's key relative to another, bytes unsigned. */
+    /** Compares an entry's key with {@code key} as unsigned bytes. */
     int compareKey(int index, byte[] key) {
         int at = at(index);
         return Arrays.compareUnsigned(content.array(), at + KEY_OFFSET, at + KEY_OFFSET + keyLength(at), key, 0,
@@ -88,7 +90,7 @@ final class NodePage {
                 Arrays.copyOfRange(content.array(), valueAt + Extent.ENCODED_BYTES, end));
     }
 
-    /** Sets buffers over this node's content to an entry's key and what is in its value's place. */
+    /** Positions two buffers from {@link #buffer} on an entry's key and on its value or extent. */
     void view(int index, ByteBuffer key, ByteBuffer value) {
         int at = at(index);
         int valueAt = at + KEY_OFFSET + keyLength(at);
@@ -96,7 +98,7 @@ final class NodePage {
         value.clear().position(valueAt).limit(valueAt + (content.getInt(at + 2) & ~RUN_FLAG));
     }
 
-    /** A buffer for {@link #view}. */
+    /** Returns a new buffer over this node's content, for use with {@link #view}. */
     ByteBuffer buffer() {
         return content.asReadOnlyBuffer();
     }
@@ -114,7 +116,7 @@ final class NodePage {
         return new Content.Inline(Arrays.copyOfRange(content.array(), valueAt, valueAt + content.getInt(at + 2)));
     }
 
-    /** Index of a key, or {@code -(insertion point) - 1}. */
+    /** Returns the index of a key, or {@code -(insertion point) - 1} if it is absent. */
     int find(byte[] key) {
         int low = 0;
         int high = count - 1;
@@ -132,13 +134,16 @@ final class NodePage {
         return -low - 1;
     }
 
-    /** The entry of an inner node that a key is below. */
+    /** Returns the index of the child whose subtree covers a key. */
     int childFor(byte[] key) {
         int found = find(key);
         return found >= 0 ? found : Math.max(-found - 2, 0);
     }
 
-    /** The page of some entries of a node that is edited; none of them is a node itself any more. */
+    /**
+     * Encodes a range of an edited node's entries as a page. Child nodes must already have been replaced by their
+     * extents.
+     */
     static ByteBuffer encode(TreeNode node, int from, int to, int bytes) {
         ByteBuffer page = ByteBuffer.allocate(bytes);
         page.put(RunKind.NODE.code()).put((byte) node.level()).putShort((short) (to - from)).putInt(0);

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The disk under a page file. Writes may reach it in any order, in parts of 512 bytes, or not at all, until {@link
- * #force} returns. Reads see earlier writes. Reading is thread-safe; everything else is for one thread.
+ * The storage of a page file. Until {@link #force} returns, writes may reach the disk in any order, in sectors of 512
+ * bytes, or not at all. Reads see earlier writes. Reading is thread-safe; all other methods are for one thread.
  */
 interface PageDisk extends Closeable {
 
-    /** What to call the file in messages. */
+    /** Returns the file's name for error messages. */
     String name();
 
     long size() throws IOException;
@@ -18,19 +18,22 @@ interface PageDisk extends Closeable {
     /** Reads into a buffer; stops at the end of the file. */
     void read(ByteBuffer target, long offset) throws IOException;
 
-    /** Writes all of a buffer; the file gets longer if it has to. */
+    /** Writes the whole buffer, extending the file if necessary. */
     void write(ByteBuffer source, long offset) throws IOException;
 
-    /** Makes the file shorter. Needs no force: what was cut off may come back after a crash. */
+    /** Truncates the file. This need not be synced: the truncated data may reappear after a crash. */
     void truncate(long size) throws IOException;
 
-    /** Returns when everything that was written is on the disk. */
+    /** Syncs all previous writes to disk. */
     void force() throws IOException;
 
-    /** Whether what is written from now on is more urgent than what others have for the same disk. */
+    /**
+     * Turns write throttling off (true) or on (false). Throttling leaves disk bandwidth to other writers, such as the
+     * Raft log.
+     */
     default void hurry(boolean hurry) {}
 
-    /** How long writing has rested so far to leave the disk to others. Any thread. */
+    /** Returns the total time that throttling has paused writes. Thread-safe. */
     default long restedNanos() {
         return 0;
     }

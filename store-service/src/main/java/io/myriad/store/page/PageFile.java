@@ -10,43 +10,44 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.failpoint.Failpoint;
 
 /**
- * A key-value file with a checkpoint of the state, and the index of the log entry up to which it includes all changes.
+ * A key-value file with a checkpoint of the state, and the index of the last Raft log entry applied to it.
  *
- * <p><b>Idea.</b> A copy-on-write B+tree in pages of 4 KiB. A transaction never overwrites a page that the current
+ * <p><b>Design.</b> A copy-on-write B+tree in pages of 4 KiB. A transaction never overwrites a page that the current
  * state uses. It writes its changes to free pages, from the leaves to the root, and then one of two meta pages, which
- * makes the new root current. Values too long for a leaf are stored in runs of pages of their own, except for their
- * last bytes. The list of free pages is stored in the file too ({@link PageMap}) and is part of the state.
+ * makes the new root current. Values too long for a leaf are stored in runs of contiguous pages, except for their last
+ * bytes. The list of free pages is stored in the file too ({@link PageMap}) and is part of the state.
  *
- * <p><b>Crashes.</b> Write data, fsync, write the meta page, fsync. Until the meta page is complete, the previous
- * state is current, and none of its pages were touched: pages released by a transaction are reused by the next one at
- * the earliest. The two meta pages are written in turn, so a torn meta page leaves the other. On open, the newest
- * valid one is used. (If a meta page is damaged later, the previous state is used, some of whose pages may have been
- * reused. They fail their checksum when read, and the caller sees that the applied index is too old for the log.)
+ * <p><b>Crashes.</b> A commit writes data, syncs, writes the meta page, and syncs again. Until the meta page is
+ * complete, the previous state is current, and none of its pages were touched: pages released by a transaction are
+ * reused by the next one at the earliest. The two meta pages are written alternately, so a torn meta page leaves the
+ * other intact. On open, the newest valid one is used. (If a meta page is damaged later, the previous state is used,
+ * some of whose pages may have been reused. They fail their checksum when read, and the caller sees that the applied
+ * index is too old for the log.)
  *
  * <p><b>Checksums.</b> Every reference to a page includes the checksum of its content; a meta page contains its own.
  * All data is verified before it is returned: a flipped, torn, lost or misplaced write is reported with file and page
  * ({@link CorruptPageException}).
  *
- * <p><b>Readers</b> hold a root ({@link PageReader}), take no lock and see one state for as long as they like. Its
- * pages are not reused meanwhile.
+ * <p><b>Readers</b> hold a root ({@link PageReader}), take no lock and see one state until they close. Its pages are
+ * not reused meanwhile.
  *
- * <p><b>I/O</b> uses a file channel and copies to the reader's memory, not a memory mapping: verified data cannot
+ * <p><b>I/O</b> uses a file channel and copies to the reader's memory instead of a memory mapping: verified data cannot
  * change afterwards, a failing disk causes an exception at the read, and the file can be truncated, where a mapping
- * would trap. The copy is cheap here: checkpoints are read from start to end when a member starts, and by
- * transactions, which cache what they read.
+ * would trap. The copy is cheap here: checkpoints are read sequentially when a member starts, and by transactions,
+ * which cache what they read.
  *
- * <p><b>Cost.</b> A transaction reads and writes each page on the paths to its changes once, and the chunks of the
- * page map that describe them. Apart from the height of the tree this does not grow with the file, except for 12 bytes
- * per 64 MiB. Allocating and releasing pages is O(1) ({@link FreeList}).
+ * <p><b>Cost.</b> A transaction reads and writes each page on the paths to its changes once, and the chunks of the page
+ * map that describe them. Apart from the height of the tree this does not grow with the file, except for 12 bytes per
+ * 64 MiB. Allocating and releasing pages is O(1) ({@link FreeList}).
  *
- * <p><b>Threads.</b> One at a time for transactions and {@link #moveTail}; {@link #read} is thread-safe.
+ * <p><b>Threads.</b> One thread at a time may run transactions and {@link #moveTail}; {@link #read} is thread-safe.
  *
  * <p>Shadow paging with two roots is described in Gray and others: The Recovery Manager of the System R Database
  * Manager (1981). LMDB and bbolt use such trees. Checksums in references are used by ZFS.
  */
 public final class PageFile implements AutoCloseable {
 
-    /** Length of a page. */
+    /** Page size in bytes. */
     public static final int PAGE_BYTES = Pages.PAGE_BYTES;
 
     private final PageDisk disk;
@@ -54,7 +55,7 @@ public final class PageFile implements AutoCloseable {
     private final MapPages mapPages;
     private final PageSpace space;
     private final long spillBytes;
-    /** States that readers may still look at, and the newest, which is the last. */
+    /** Committed states that may still have readers, oldest first. The last one is the current state. */
     private final ArrayDeque<FileState> states = new ArrayDeque<>();
     private volatile FileState newest;
     private boolean inTransaction;
@@ -65,8 +66,9 @@ public final class PageFile implements AutoCloseable {
         this.spillBytes = spillBytes;
         pages = new Pages(disk);
         MetaPage meta = newestMeta();
-        // It may be in the system's memory only, because a force failed or the process ended before. It has to be on the disk before pages of the state before it are taken; and it is
-        // written again because a force that failed may have given up what it did not write.
+        // The meta page may exist only in the page cache, after a failed fsync or a crash before the fsync. It must be
+        // on disk before pages of the previous state are reused. It is rewritten because a failed fsync may have
+        // dropped the dirty page.
         pages.writePage(meta.page(), meta.encode());
         pages.force();
         mapPages = new MapPages(pages);
@@ -94,7 +96,7 @@ public final class PageFile implements AutoCloseable {
         }
     }
 
-    /** Writes the empty state. */
+    /** Initializes a new file with an empty state. */
     static void format(PageDisk disk) throws IOException {
         disk.write(ByteBuffer.allocate(MetaPage.PAGES * Pages.PAGE_BYTES), 0);
         MetaPage empty = new MetaPage(0, 0, 0, Extent.NONE, Extent.NONE, MetaPage.PAGES);
@@ -116,7 +118,7 @@ public final class PageFile implements AutoCloseable {
         return found;
     }
 
-    /** Looks at the newest state. Any thread. */
+    /** Opens a reader on the newest committed state. Thread-safe. */
     public PageReader read() {
         FileState state = newest;
         while (!state.enter()) {
@@ -130,7 +132,7 @@ public final class PageFile implements AutoCloseable {
         return failure != null;
     }
 
-    /** Begins to change the file. The transaction before must have ended. */
+    /** Begins a write transaction. The previous one must have ended. */
     public PageTransaction begin() throws IOException {
         if (failure != null) {
             throw new IOException(disk.name() + " is read-only after a failed write: " + failure);
@@ -182,7 +184,10 @@ public final class PageFile implements AutoCloseable {
         inTransaction = false;
     }
 
-    /** Releases pages that no reader needs and truncates the file after the last used page, including leftovers of unfinished transactions. */
+    /**
+     * Releases pages that no reader needs and truncates the file after the last used page, including leftovers of
+     * unfinished transactions.
+     */
     private void release() throws IOException {
         while (states.size() > 1 && states.getFirst().retire()) {
             states.removeFirst();
@@ -194,11 +199,13 @@ public final class PageFile implements AutoCloseable {
     }
 
     /**
-     * A step of defragmentation: moves runs from the end of the file into free pages before, and cuts the end off. Nobody waits for it but the caller, who sees to the pace; the state does
-     * not change, but its pages do, in a transaction of their own.
+     * Runs one step of defragmentation: moves runs from the end of the file into earlier free pages and truncates the
+     * file. The step is a transaction of its own that does not change the content. It blocks only the caller, which
+     * controls the rate.
      *
-     * @param maxPages pages to move at most, except that one run is always moved; the nodes above them and the page map's chunks come on top
-     * @return how many pages were moved; 0 if there is nothing to gain, or not while readers pin what is free
+     * @param maxPages maximum number of pages to move, except that one run is always moved; parent nodes and chunks of
+     *         the page map are not counted
+     * @return the number of pages moved; 0 if the file cannot shrink, or not while readers pin the free pages
      */
     public int moveTail(int maxPages) throws IOException {
         try (PageTransaction transaction = begin()) {
@@ -211,33 +218,35 @@ public final class PageFile implements AutoCloseable {
         }
     }
 
-    /** Length of the file in bytes. The writing thread. */
+    /** Returns the length of the file in bytes. For the writing thread. */
     public long fileBytes() {
         return Pages.offset(space.pages());
     }
 
-    /** How long writing has rested, since the file was opened, to leave the disk to others. Any thread. */
+    /** Returns the total time that throttling has paused writes since the file was opened. Thread-safe. */
     public long restedNanos() {
         return disk.restedNanos();
     }
 
-    /** Bytes of the pages that the newest state uses. The writing thread. */
+    /** Returns the size of the pages that the newest state uses. For the writing thread. */
     public long usedBytes() {
         return Pages.offset(space.map().usedPages());
     }
 
-    /** Bytes of the pages that only readers of older states still need. The writing thread. */
+    /** Returns the size of the pages that only readers of older states still need. For the writing thread. */
     public long pinnedBytes() {
         return space.pinnedPages() * Pages.PAGE_BYTES;
     }
 
-    /** Reads everything and compares it with the page map. Throws if something is wrong. Not within a transaction. */
+    /**
+     * Reads the whole tree and throws if it is inconsistent with the page map. Must not be called within a transaction.
+     */
     public void checkInvariants() throws IOException {
         space.checkInvariants();
         new TreeChecker(pages, space.map()).check(newest.meta(), mapPages);
     }
 
-    /** Closes the file. A transaction that has not ended did not happen. */
+    /** Closes the file. An open transaction is discarded. */
     @Override
     public void close() throws IOException {
         disk.close();

@@ -5,23 +5,23 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The state of each page: first page of a run, further page of a run, or free. It takes two bits per page, and is the
- * form in which free pages are stored in the file.
+ * The allocation state of each page: first page of a run, further page of a run, or free. It takes two bits per page,
+ * and is the form in which free pages are stored in the file.
  *
- * <p><b>Idea.</b> The map is divided into chunks of one page each, which describe {@value #CHUNK_PAGES} pages (64
- * MiB). Only changed chunks are written, so the cost of a transaction depends on what it touched and not on the size
- * of the file, and a list of free runs, which fragmentation makes long, is never written. The start of each run is
- * recorded to find the last run of the file for defragmentation. Releasing a run twice, or one that was never
+ * <p><b>Design.</b> The map is divided into chunks of one page each, which describe {@value #CHUNK_PAGES} pages (64
+ * MiB). Only changed chunks are written, so the cost of a transaction depends on the pages it touched and not on the
+ * size of the file, and a list of free runs, which grows with fragmentation, is never written. The start of each run is
+ * recorded so that defragmentation can find the last run of the file. Releasing a run twice, or one that was never
  * allocated, is detected immediately, before it could get two owners.
  *
- * <p>Pages that are pinned by readers are free here, because there are no readers after a restart. Memory: a byte per
- * four pages, 6.5 MB for 100 GB. For one thread.
+ * <p>Pages that are pinned by readers are free here, because there are no readers after a restart. Memory: one byte per
+ * four pages, 6.5 MB for 100 GB. Not thread-safe.
  */
 final class PageMap {
 
     private static final int CHUNK_WORDS = 255;
 
-    /** Pages that one chunk describes. */
+    /** Number of pages that one chunk describes. */
     static final int CHUNK_PAGES = CHUNK_WORDS * Long.SIZE;
 
     /** Bytes of a saved chunk: two bits for each of its pages. */
@@ -45,12 +45,12 @@ final class PageMap {
         return (pages + CHUNK_PAGES - 1) / CHUNK_PAGES;
     }
 
-    /** Chunks that are not as they were when they were last saved. Its owner clears bits as it saves them. */
+    /** Returns the live set of dirty chunks. The caller clears their bits as it saves them. */
     BitSet changed() {
         return changed;
     }
 
-    /** Sets the file's length; pages that are cut off are free. */
+    /** Sets the file's length in pages. Truncated pages must be free. */
     void resize(int newPages) {
         int last = newPages < pages ? lastRun(pages) : -1;
         if (last >= 0 && last + runLength(last) > newPages) {
@@ -67,7 +67,7 @@ final class PageMap {
         changed.clear(chunks(), Math.max(chunks(), changed.length()));
     }
 
-    /** A run is taken. Throws if a page of it is in use. */
+    /** Marks a run as allocated. Throws if one of its pages is already in use. */
     void use(int start, int length) {
         for (int page = start; page < start + length; page++) {
             if (isUsed(page)) {
@@ -79,7 +79,7 @@ final class PageMap {
         change(start, length);
     }
 
-    /** A run is given up, as it was taken. Throws if there is no such run. */
+    /** Marks a run as free. Throws unless it matches an allocated run exactly. */
     void free(int start, int length) {
         if (runLength(start) != length) {
             throw new IllegalStateException(
@@ -102,7 +102,7 @@ final class PageMap {
         return ((first[page >>> 6] | further[page >>> 6]) >>> page & 1) != 0;
     }
 
-    /** Pages of the run that begins here; 0 if none does. */
+    /** Returns the length of the allocated run that starts at a page, or 0 if none starts there. */
     int runLength(int start) {
         if (start < 0 || start >= pages || (first[start >>> 6] >>> start & 1) == 0) {
             return 0;
@@ -114,7 +114,7 @@ final class PageMap {
         return end - start;
     }
 
-    /** Where the last run begins before a page; -1 if none does. */
+    /** Returns the first page of the last run that starts before the given page, or -1 if there is none. */
     int lastRun(int before) {
         if (before <= 0) {
             return -1;
@@ -130,13 +130,13 @@ final class PageMap {
         return (word << 6) + 63 - Long.numberOfLeadingZeros(bits);
     }
 
-    /** Hands over the runs of free pages, lowest first. */
+    /** Visits the runs of free pages in ascending order. */
     void forEachFree(FreeList.RunConsumer consumer) {
         int start = -1;
         for (int page = 0; page < pages; page++) {
             long used = first[page >>> 6] | further[page >>> 6];
             if ((page & 63) == 0 && page + 64 <= pages && used == (start < 0 ? -1L : 0)) {
-                page += 63; // sixty-four pages that change nothing
+                page += 63; // skip a word of 64 pages without a run boundary
             } else if ((used >>> page & 1) == 0) {
                 start = start < 0 ? page : start;
             } else if (start >= 0) {
@@ -149,7 +149,7 @@ final class PageMap {
         }
     }
 
-    /** Writes a chunk's bits to where a buffer stands. */
+    /** Writes a chunk's bits at the buffer's position. */
     void save(int chunk, ByteBuffer target) {
         int from = chunk * CHUNK_WORDS;
         for (int word = from; word < from + CHUNK_WORDS; word++) {
@@ -157,7 +157,7 @@ final class PageMap {
         }
     }
 
-    /** Reads a chunk's bits from where a buffer stands. Only to fill a new map. */
+    /** Reads a chunk's bits at the buffer's position. Only for filling a new map. */
     void load(int chunk, ByteBuffer source) {
         int from = chunk * CHUNK_WORDS;
         for (int word = from; word < from + CHUNK_WORDS; word++) {

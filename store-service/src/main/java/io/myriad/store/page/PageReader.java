@@ -16,7 +16,7 @@ public final class PageReader implements AutoCloseable {
     private final FileState state;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** {@code state} has let this reader in. */
+    /** The caller must have registered this reader with {@link FileState#enter}. */
     PageReader(Pages pages, FileState state) {
         this.pages = pages;
         this.state = state;
@@ -25,28 +25,34 @@ public final class PageReader implements AutoCloseable {
     /** Receives entries. */
     @FunctionalInterface
     public interface Visitor {
-        /** Key and value from the buffers' positions to their limits, for the duration of the call. Returns false to end the visit. */
+        /**
+         * Visits an entry. Key and value are the buffers' remaining bytes and are valid only during the call. Returns
+         * false to stop the traversal.
+         */
         boolean visit(ByteBuffer key, ByteBuffer value) throws IOException;
     }
 
-    /** Place in the log of the last entry that this state is the result of. */
+    /** Returns the index of the last Raft log entry applied to this state. */
     public long appliedIndex() {
         return state.meta().appliedIndex();
     }
 
-    /** Term of that entry. */
+    /** Returns the term of the last applied entry. */
     public long appliedTerm() {
         return state.meta().appliedTerm();
     }
 
-    /** The value of a key, from the buffer's position to its limit, read-only; null if there is none. */
+    /** Returns the value of a key as a read-only buffer, or null if the key does not exist. */
     public @Nullable ByteBuffer get(byte[] key) throws IOException {
         checkOpen();
         Extent root = state.meta().root();
         return root.isNone() ? null : TreeReader.get(pages, root, key, extent -> {});
     }
 
-    /** Hands over the entries from a key (inclusive) to another (exclusive; null for all), in key order, keys unsigned. */
+    /**
+     * Visits the entries from {@code from} (inclusive) to {@code to} (exclusive; null for no upper bound), in unsigned
+     * key order.
+     */
     public void visit(byte[] from, byte @Nullable [] to, Visitor visitor) throws IOException {
         checkOpen();
         Extent root = state.meta().root();
@@ -58,11 +64,11 @@ public final class PageReader implements AutoCloseable {
     /** Receives values. */
     @FunctionalInterface
     public interface Values {
-        /** A value from the buffer's position to its limit, null if there is none; {@code index} is that of its key. */
+        /** Receives the value of the key at {@code index}; null if the key does not exist. */
         void accept(int index, @Nullable ByteBuffer value) throws IOException;
     }
 
-    /** Hands over the values of keys; a page is read once if the keys ascend. */
+    /** Looks up several keys. If they are in ascending order, each page is read once. */
     public void getAll(byte[][] keys, Values values) throws IOException {
         checkOpen();
         TreeCursor cursor = new TreeCursor(pages, state.meta().root());

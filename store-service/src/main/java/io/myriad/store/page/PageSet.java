@@ -6,13 +6,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of page numbers with constant-time access to the smallest: a bitmap with summaries, 64 bits to one.
+ * A set of page numbers with constant-time access to the smallest: a hierarchical bitmap in which each summary bit
+ * covers 64 bits.
  *
  * <p>Bits are stored in blocks of {@value #BLOCK_PAGES} pages that exist only while they are not empty, so the size of
  * a set depends on its content and not on the length of the file: 536 bytes per block, plus a reference per block.
  * There are two summary words per block and two per set; a set over more than 64 GiB of file checks one more word for
  * each further 64 GiB to find its first page. The last emptied block is reused, so a set that alternates between empty
- * and one page creates no garbage. For one thread.
+ * and one page creates no garbage. Not thread-safe.
  */
 final class PageSet {
 
@@ -20,15 +21,18 @@ final class PageSet {
 
     private static final int BLOCK_BITS = 12;
 
-    /** Where in a block the word is that says which of the others are not 0; everything of a block lies in one array, so that finding a page misses the cache once. */
+    /**
+     * Index of a block's summary word, which marks the block's non-zero words. It is in the same array, so that finding
+     * a page causes one cache miss.
+     */
     private static final int SUMMARY = 64;
 
     private long[] @Nullable [] blocks = new long[0][];
-    /** A bit for each block that exists, and above it a bit for each of these words that is not 0. */
+    /** One bit per existing block. A second level has one bit per non-zero word of this array. */
     private long[] present = new long[0];
     private long[] presentSummary = new long[0];
     private int size;
-    /** A block without a bit, to be used before a new one is made. */
+    /** An empty block that is reused before a new one is allocated. */
     private long @Nullable [] spare;
 
     int size() {
@@ -88,7 +92,7 @@ final class PageSet {
         }
     }
 
-    /** The smallest page; the set is not empty. */
+    /** Returns the smallest page. The set must not be empty. */
     int first() {
         for (int top = 0; top < presentSummary.length; top++) {
             if (presentSummary[top] != 0) {

@@ -13,12 +13,12 @@ final class PageSpace {
     private final FreeList free;
     private final PageMap map;
     private final PinnedRuns pinned = new PinnedRuns();
-    /** First pages of the runs that the running transaction took. */
+    /** First pages of the runs that the current transaction has allocated. */
     private final PageSet fresh = new PageSet();
-    /** New runs lie before this page if there is room; 0 for anywhere. */
+    /** New runs are allocated before this page if possible; 0 for no preference. */
     private int limit;
 
-    /** Takes over a map; its free pages can be taken. */
+    /** Takes ownership of a page map and builds the free list from it. */
     PageSpace(PageMap map) {
         this.map = map;
         free = new FreeList(map.pages());
@@ -34,17 +34,17 @@ final class PageSpace {
         return free.pages();
     }
 
-    /** Pages that can be taken without making the file longer, now. */
+    /** Returns the number of pages that can be allocated now without extending the file. */
     long freePages() {
         return free.freePages();
     }
 
-    /** Pages that wait for readers. */
+    /** Returns the number of released pages that open readers still pin. */
     long pinnedPages() {
         return pinned.pages();
     }
 
-    /** From now on until the transaction ends runs are taken low, before this page if they fit. */
+    /** Makes the rest of the transaction allocate runs before the given page where they fit. */
     void takeBefore(int page) {
         limit = page;
     }
@@ -53,7 +53,7 @@ final class PageSpace {
         return free.fitsBelow(length, page);
     }
 
-    /** Takes a run and returns its first page; the file gets longer if it has to. */
+    /** Allocates a run and returns its first page, extending the file if necessary. */
     int take(int length) {
         int start = limit > 0 ? free.allocateBelow(length, limit) : FreeList.NONE;
         if (start == FreeList.NONE) {
@@ -72,12 +72,12 @@ final class PageSpace {
         return start;
     }
 
-    /** Whether the running transaction took the run that begins here. */
+    /** Whether the current transaction allocated the run that starts at this page. */
     boolean isFresh(int start) {
         return fresh.contains(start);
     }
 
-    /** Gives up a run, as it was taken. */
+    /** Frees a run, which must match an earlier allocation exactly. */
     void giveUp(int start, int length) {
         map.free(start, length);
         if (fresh.contains(start)) {
@@ -88,7 +88,7 @@ final class PageSpace {
         }
     }
 
-    /** The transaction is in the file, forced to disk. */
+    /** Commits the transaction's allocations after it has been synced to disk. */
     void commit(long transaction) {
         pinned.commit(transaction);
         while (!fresh.isEmpty()) {
@@ -97,7 +97,7 @@ final class PageSpace {
         limit = 0;
     }
 
-    /** The transaction will not happen. */
+    /** Undoes the allocations and releases of the current transaction. */
     void rollback() {
         while (!fresh.isEmpty()) {
             int start = fresh.first();
@@ -107,7 +107,10 @@ final class PageSpace {
         limit = 0;
     }
 
-    /** Frees what only states before a transaction's use, and cuts free pages off the end. Not within a transaction. */
+    /**
+     * Frees the pages that only states older than {@code oldestInUse} need, and drops free pages at the end of the
+     * file. Must not be called within a transaction.
+     */
     void release(long oldestInUse) {
         pinned.release(oldestInUse, free::release);
         cut();
@@ -117,7 +120,7 @@ final class PageSpace {
         map.resize(free.cutTail());
     }
 
-    /** Throws unless free, used and pinned pages are the whole file, each page in just one. For tests: looks at every page. */
+    /** Throws unless every page is exactly one of free, used and pinned. For tests; it scans every page. */
     void checkInvariants() {
         free.checkInvariants();
         long[] freeAndEnd = {0, -1};

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageTransaction implements AutoCloseable {
 
-    /** The longest key in bytes: an inner node always holds several. */
+    /** Maximum key length in bytes, chosen so that an inner node always holds several keys. */
     public static final int MAX_KEY_BYTES = 512;
 
-    /** The longest value in bytes. */
+    /** Maximum value length in bytes. */
     public static final int MAX_VALUE_BYTES = 256 << 20;
 
-    /** Edited nodes are kept in memory up to so many bytes, roughly. */
+    /** Approximate memory limit for edited nodes, above which they are spilled to disk. */
     static final long SPILL_BYTES = 8L << 20;
 
     private final PageFile file;
@@ -37,13 +37,16 @@ public final class PageTransaction implements AutoCloseable {
         return editor;
     }
 
-    /** The value of a key as this transaction sees it, from the buffer's position to its limit, read-only; null if there is none. */
+    /**
+     * Returns the value of a key, including this transaction's changes, as a read-only buffer; null if the key does not
+     * exist.
+     */
     public @Nullable ByteBuffer get(byte[] key) throws IOException {
         checkOpen();
         return editor.get(key);
     }
 
-    /** Bytes of the file that a value takes with its key, roughly. */
+    /** Returns the approximate file space used by an entry with the given key and value lengths. */
     public static long storedBytes(int keyBytes, int valueBytes) {
         return TreeEditor.storedBytes(keyBytes, valueBytes);
     }
@@ -64,7 +67,7 @@ public final class PageTransaction implements AutoCloseable {
         spill();
     }
 
-    /** Deletes a key; returns whether it was there. */
+    /** Deletes a key; returns whether it existed. */
     public boolean delete(byte[] key) throws IOException {
         checkOpen();
         boolean deleted = editor.delete(key);
@@ -73,8 +76,8 @@ public final class PageTransaction implements AutoCloseable {
     }
 
     /**
-     * Deletes the keys from one (inclusive) to another (exclusive; null for all). Reads the edges of the range and the nodes above it; of the leaves within only those that have values in
-     * runs of their own.
+     * Deletes the keys from {@code from} (inclusive) to {@code to} (exclusive; null for no upper bound). Leaves that
+     * are entirely within the range are read only if they have values in overflow runs.
      */
     public void deleteRange(byte[] from, byte @Nullable [] to) throws IOException {
         checkOpen();
@@ -82,7 +85,7 @@ public final class PageTransaction implements AutoCloseable {
         spill();
     }
 
-    /** From now on it is written as fast as the disk can, even if others wait for the same disk. */
+    /** Disables write throttling for the rest of the transaction. */
     public void hurry() {
         file.hurry();
     }
@@ -94,9 +97,10 @@ public final class PageTransaction implements AutoCloseable {
     }
 
     /**
-     * Makes the changes the file's state, and the state the result of the log up to an entry; it is on the disk when this returns.
+     * Commits the changes together with the applied index and term, and syncs them to disk.
      *
-     * @throws IOException if the disk fails: the state may be the old or the new one when the file is opened again, and until then nothing more can be changed
+     * @throws IOException if the disk fails. The file accepts no more writes until it is reopened, and then has either
+     *         the old or the new state
      */
     public void commit(long appliedIndex, long appliedTerm) throws IOException {
         checkOpen();
@@ -110,7 +114,7 @@ public final class PageTransaction implements AutoCloseable {
         }
     }
 
-    /** Ends the transaction; if it was not committed, nothing happened. */
+    /** Ends the transaction, rolling it back if it was not committed. */
     @Override
     public void close() {
         if (open) {

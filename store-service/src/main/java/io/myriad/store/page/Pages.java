@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  */
 final class Pages {
 
-    /** Size of a page. */
+    /** Page size in bytes. */
     static final int PAGE_BYTES = 4096;
 
     private static final int BUFFER_BYTES = 1 << 20;
@@ -42,17 +42,20 @@ final class Pages {
         return (int) checksum.getValue();
     }
 
-    /** The content of a run: a buffer with an array, from 0 to its limit. */
+    /** Reads and verifies a run. Returns an array-backed buffer with the content from 0 to its limit. */
     ByteBuffer read(Extent extent) throws IOException {
         return read(extent, NOTHING);
     }
 
-    /** The same with some more bytes behind it. */
+    /** Reads and verifies a run, and appends the given bytes to its content. */
     ByteBuffer read(Extent extent, byte[] behind) throws IOException {
         return read(extent, behind, ByteBuffer.allocate(extent.bytes() + behind.length));
     }
 
-    /** The same in a buffer with an array, or in a new one if that is too small. */
+    /**
+     * Reads a run into the given array-backed buffer, or into a new one if that is too small, and appends the given
+     * bytes.
+     */
     ByteBuffer read(Extent extent, byte[] behind, ByteBuffer buffer) throws IOException {
         int length = extent.bytes() + behind.length;
         ByteBuffer content = buffer.capacity() >= length ? buffer.clear() : ByteBuffer.allocate(length);
@@ -71,7 +74,7 @@ final class Pages {
         return content.limit(length).put(extent.bytes(), behind);
     }
 
-    /** The content at a page; shorter than requested at the end of the file. */
+    /** Reads bytes at a page without verifying them. The result is shorter than requested at the end of the file. */
     ByteBuffer readUnchecked(int page, int bytes) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(bytes);
         disk.read(content, offset(page));
@@ -82,7 +85,7 @@ final class Pages {
         return new CorruptPageException(name(), page, what);
     }
 
-    /** Writes the content of a run, from 0 to its limit, to pages that were taken for it. */
+    /** Writes the buffer, from 0 to its limit, to an allocated run and returns its extent. */
     Extent write(int page, ByteBuffer content, boolean values) throws IOException {
         Extent extent = new Extent(page, content.limit(), checksum(content), values);
         long offset = offset(page);
@@ -100,12 +103,12 @@ final class Pages {
         return extent;
     }
 
-    /** Writes one whole page, at once. */
+    /** Writes one full page without buffering. */
     void writePage(int page, ByteBuffer content) throws IOException {
         disk.write(content, offset(page));
     }
 
-    /** Makes everything that was written readable. The writing thread. */
+    /** Flushes buffered writes so that they can be read. For the writing thread. */
     void flush() throws IOException {
         if (buffer.position() > 0) {
             disk.write(buffer.flip(), bufferOffset);
@@ -114,7 +117,7 @@ final class Pages {
         bufferOffset = -1;
     }
 
-    /** Returns when everything that was written is on the disk. */
+    /** Flushes buffered writes and syncs them to disk. */
     void force() throws IOException {
         flush();
         disk.force();

@@ -4,10 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Runs of pages that the current state no longer uses, but that readers of older states may still read.
+ * Runs of pages that the current state no longer uses, but that readers of older states may still read; bbolt calls
+ * them pending pages.
  *
  * <p>A run released by transaction t belongs to states before t, so it is free when all readers read t or a later
- * state. Transactions ascend, so this is a queue: each run is added once and removed once. For one thread.
+ * state. Transaction IDs ascend, so this is a queue: each run is added once and removed once. Not thread-safe.
  */
 final class PinnedRuns {
 
@@ -20,12 +21,12 @@ final class PinnedRuns {
     private int collectedPages;
     private long pages;
 
-    /** Pages that wait. Those of the transaction that has not ended count. */
+    /** Returns the number of pinned pages, including those released by the open transaction. */
     long pages() {
         return pages + collectedPages;
     }
 
-    /** The current transaction releases a run. */
+    /** Records a run released by the current transaction. */
     void add(int start, int runLength) {
         if (length == collecting.length) {
             collecting = Arrays.copyOf(collecting, length * 2);
@@ -35,7 +36,7 @@ final class PinnedRuns {
         collectedPages += runLength;
     }
 
-    /** The transaction is committed: the runs it released wait for readers of older states. */
+    /** Commits the current transaction: the runs it released stay pinned until the readers of older states close. */
     void commit(long transaction) {
         Batch last = batches.peekLast();
         if (last != null && last.transaction >= transaction) {

@@ -4,25 +4,33 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The type of a run, stored in the first of its {@value #HEADER_BYTES} header bytes. The header identifies the
- * reference to the run: a node stores its level and, with its first entry, a key below it; a value its key; a chunk
- * its number.
+ * The type of a run, stored in the first of its {@value #HEADER_BYTES} header bytes. A run has enough data to find the
+ * reference to it: a node has its level and first key, a value has its key, and a chunk has its number.
  */
 enum RunKind {
-    /** Then level, 1 byte; number of entries, 2; zeros. See {@link NodePage}. */
+    /**
+     * A tree node. The header continues with level (1 byte), number of entries (2 bytes) and zeros. See
+     * {@link NodePage}.
+     */
     NODE,
-    /** Then zero; length of the key, 2 bytes; zeros; behind the header the key and the value, of which the last bytes may lie in the leaf. */
+    /**
+     * A long value. The header continues with a zero, key length (2 bytes) and zeros. Key and value follow; the value's
+     * last bytes may be in the leaf.
+     */
     VALUE,
-    /** Then zeros; number of the chunk, 4 bytes. See {@link PageMap}. */
+    /** A chunk of the {@link PageMap}. The header continues with zeros and the chunk number (4 bytes). */
     MAP_CHUNK,
-    /** Then zeros; number of chunks, 4 bytes; behind the header where each lies. */
+    /**
+     * The index of the page map. The header continues with zeros and the number of chunks (4 bytes). The chunks'
+     * extents follow.
+     */
     MAP_INDEX;
 
     static final int HEADER_BYTES = 8;
 
     private static final RunKind[] KINDS = values();
 
-    /** The first byte: never 0, so that zeros are no run. */
+    /** Returns the type byte. It is never 0, so a zeroed page is not a valid run. */
     byte code() {
         return (byte) (ordinal() + 1);
     }
@@ -35,7 +43,10 @@ enum RunKind {
         return KINDS[code - 1];
     }
 
-    /** Throws if a run with a valid checksum has another type, which means that it or the reference to it was written wrongly. */
+    /**
+     * Throws if a run with a valid checksum has another type, which means that it or the reference to it was written
+     * wrongly.
+     */
     void expect(ByteBuffer run, int page, Pages pages) throws IOException {
         RunKind found = of(run, page, pages);
         if (found != this) {

@@ -17,7 +17,10 @@ import java.util.Arrays;
  */
 final class TailMover {
 
-    /** Most pages of a run that the tree's height can cost: the nodes above, and chunks of the page map that describe old and new pages. */
+    /**
+     * Upper estimate of the extra pages written when a run moves: its parent nodes, and the page map chunks for its old
+     * and new pages.
+     */
     private static final int PAGES_ABOVE_A_RUN = 16;
 
     private final Pages pages;
@@ -32,7 +35,7 @@ final class TailMover {
         this.editor = editor;
     }
 
-    /** Moves so many pages, or one run; returns how many. */
+    /** Moves up to {@code maxPages} pages, but at least one run if possible; returns the number of pages moved. */
     int move(int maxPages) throws IOException {
         PageMap map = space.map();
         int moved = 0;
@@ -52,7 +55,7 @@ final class TailMover {
         }
     }
 
-    /** Whether there is a place for the run, and for what has to be written because it moves. */
+    /** Whether there are enough free pages before the run for it and for the other pages that the move rewrites. */
     private boolean isWorthwhile(int start, int length) {
         long above = space.pages() - start;
         long needed = length + editor.nodes() + mapPages.pagesToSave(space.map()) + PAGES_ABOVE_A_RUN;
@@ -75,7 +78,7 @@ final class TailMover {
                 }
                 yield lies;
             }
-            // It is written with each transaction.
+            // Every transaction rewrites the index anyway.
             case MAP_INDEX -> mapPages.index().page() == start;
         };
         if (!found) {

@@ -25,7 +25,7 @@ final class TreeCursor {
         this.root = root;
     }
 
-    /** The value of a key, from the buffer's position to its limit, read-only; null if there is none. */
+    /** Returns the value of a key as a read-only buffer, or null if the key does not exist. */
     @Nullable
     ByteBuffer get(byte[] key) throws IOException {
         if (root.isNone()) {

@@ -19,7 +19,7 @@ final class TreeEditor {
     private final Pages pages;
     private final PageSpace space;
     private Content root;
-    /** Nodes that the transaction read or made, and bytes that it put into leaves, since the tree was written last. */
+    /** Number of nodes loaded or created, and bytes added to leaves, since the tree was last written. */
     private int nodes;
     private long putBytes;
 
@@ -39,12 +39,12 @@ final class TreeEditor {
         putBytes = 0;
     }
 
-    /** Nodes that will have to be written, roughly. */
+    /** Returns the approximate number of dirty nodes. */
     int nodes() {
         return nodes;
     }
 
-    /** Memory that the edited nodes take, roughly. */
+    /** Returns the approximate memory used by the edited nodes. */
     long editedBytes() {
         return (long) nodes * Pages.PAGE_BYTES + putBytes;
     }
@@ -65,7 +65,7 @@ final class TreeEditor {
         return node;
     }
 
-    /** The node below an entry, to be edited. */
+    /** Returns the child node of an entry, loading it for editing if necessary. */
     TreeNode child(TreeNode node, int index) throws IOException {
         if (node.value(index) instanceof TreeNode child) {
             return child;
@@ -105,7 +105,10 @@ final class TreeEditor {
         return node;
     }
 
-    /** The value of a key as the transaction sees it: a buffer from its position to its limit, not to be modified; null if there is none. */
+    /**
+     * Returns the value of a key, including this transaction's changes, or null if the key does not exist. The buffer
+     * must not be modified.
+     */
     @Nullable
     ByteBuffer get(byte[] key) throws IOException {
         Content at = root;
@@ -172,7 +175,10 @@ final class TreeEditor {
                 * Extent.pagesFor(RunKind.HEADER_BYTES + keyBytes + valueBytes - rest);
     }
 
-    /** Number of bytes of a value in a run that are stored in its leaf: those that do not fill a page, if they fit in a leaf. */
+    /**
+     * Returns how many trailing bytes of a long value are stored in its leaf: those that would only partly fill a page,
+     * if they fit in a leaf.
+     */
     private static int restBytes(int keyBytes, int valueBytes) {
         int bytes = RunKind.HEADER_BYTES + keyBytes + valueBytes;
         int rest = bytes % Pages.PAGE_BYTES;
@@ -188,7 +194,7 @@ final class TreeEditor {
         return new Content.Run(pages.write(space.take(Extent.pagesFor(run.limit())), run, false), rest);
     }
 
-    /** Returns whether the key was there. */
+    /** Deletes a key; returns whether it existed. */
     boolean delete(byte[] key) throws IOException {
         TreeNode leaf = leafFor(key);
         int found = leaf.find(key);
@@ -202,7 +208,10 @@ final class TreeEditor {
         return true;
     }
 
-    /** Deletes the keys from one (inclusive) to another (exclusive; null for all). Leaves that lie within are not read, unless they have values in runs. */
+    /**
+     * Deletes the keys from {@code from} (inclusive) to {@code to} (exclusive; null for no upper bound). Leaves that
+     * are entirely within the range are read only if they have values in runs.
+     */
     void deleteRange(byte[] from, byte @Nullable [] to) throws IOException {
         if (root instanceof TreeNode || !((Extent) root).isNone()) {
             TreeNode top = editRoot();
@@ -213,7 +222,7 @@ final class TreeEditor {
         }
     }
 
-    /** {@code low} and {@code high} bound the keys below the node; null for no bound. */
+    /** Deletes a range from a subtree whose keys are between {@code low} and {@code high}; null means unbounded. */
     private void deleteRange(TreeNode node, byte @Nullable [] low, byte @Nullable [] high, byte[] from,
             byte @Nullable [] to) throws IOException {
         if (node.level() == 0) {
@@ -247,7 +256,7 @@ final class TreeEditor {
         }
     }
 
-    /** Whether keys that a bound bounds below are in a range that begins so. */
+    /** Whether all keys of a subtree with the lower bound {@code low} are greater than or equal to {@code from}. */
     private static boolean isAfter(byte @Nullable [] low, byte[] from) {
         return from.length == 0 || low != null && compare(low, from) >= 0;
     }
@@ -261,7 +270,7 @@ final class TreeEditor {
         return Arrays.compareUnsigned(a, b);
     }
 
-    /** Gives up a node and all that is below it. */
+    /** Frees the pages of a node and its whole subtree. */
     private void giveUpBelow(Content content, int level) throws IOException {
         switch (content) {
             case Content.Inline inline -> {}
@@ -275,7 +284,9 @@ final class TreeEditor {
         }
     }
 
-    /** {@code level} is -1 for a value. A leaf is read only if it has values in runs. */
+    /**
+     * Frees a stored subtree, or a value's run if {@code level} is -1. A leaf is read only if it has values in runs.
+     */
     private void giveUpBelow(Extent extent, int level) throws IOException {
         if (level > 0 || level == 0 && extent.values()) {
             NodePage node = read(extent);
@@ -288,7 +299,10 @@ final class TreeEditor {
         giveUp(extent);
     }
 
-    /** Makes a node, known by a key below it, move: it will be written to another page. False if it does not lie at that page. */
+    /**
+     * Marks the node at the given level on the path to a key as dirty, so that it is written to another page. Returns
+     * false if that node is not at {@code page}.
+     */
     boolean moveNode(byte[] key, int level, int page) throws IOException {
         if (root instanceof Extent extent && extent.page() == page) {
             editRoot();
@@ -306,7 +320,7 @@ final class TreeEditor {
         return true;
     }
 
-    /** Moves a key's value to another run. False if it does not lie at that page. */
+    /** Moves a key's value to another run. Returns false if the value's run does not start at {@code page}. */
     boolean moveValue(byte[] key, int page) throws IOException {
         TreeNode leaf = leafFor(key);
         int index = leaf.find(key);

@@ -22,7 +22,7 @@ final class TreeNode implements Content {
         values = new Content[16];
     }
 
-    /** A copy of a node's page. */
+    /** Creates an editable copy of a stored node. */
     TreeNode(NodePage page) {
         level = page.level();
         count = page.count();
@@ -43,7 +43,7 @@ final class TreeNode implements Content {
         return count;
     }
 
-    /** Bytes that all entries together take in pages, headers apart. */
+    /** Returns the encoded size of all entries, without page headers. */
     int entryBytes() {
         return entryBytes;
     }
@@ -64,12 +64,12 @@ final class TreeNode implements Content {
         return values[index];
     }
 
-    /** Index of a key, or {@code -(insertion point) - 1}. */
+    /** Returns the index of a key, or {@code -(insertion point) - 1} if it is absent. */
     int find(byte[] key) {
         return Arrays.binarySearch(keys, 0, count, key, Arrays::compareUnsigned);
     }
 
-    /** The entry of an inner node that a key is below. */
+    /** Returns the index of the child whose subtree covers a key. */
     int childFor(byte[] key) {
         int found = find(key);
         return found >= 0 ? found : Math.max(-found - 2, 0);
@@ -88,7 +88,7 @@ final class TreeNode implements Content {
         replace(from, to, new byte[0][], new Content[0], 0);
     }
 
-    /** Puts entries in the place of those from an index to before another. */
+    /** Replaces the entries from index {@code from} (inclusive) to {@code to} (exclusive) with new entries. */
     private void replace(int from, int to, byte[][] newKeys, Content[] newValues, int newCount) {
         for (int index = from; index < to; index++) {
             entryBytes -= entryBytes(index);
@@ -113,7 +113,10 @@ final class TreeNode implements Content {
         }
     }
 
-    /** Puts all entries of a node in the place of those from an index to before another. */
+    /**
+     * Replaces the entries from index {@code from} (inclusive) to {@code to} (exclusive) with all entries of another
+     * node.
+     */
     void replace(int from, int to, TreeNode by) {
         replace(from, to, by.keys, by.values, by.count);
     }
@@ -123,7 +126,7 @@ final class TreeNode implements Content {
         replace(count, count, right);
     }
 
-    /** As long as an extent: what this node will be in the one above when it is written. */
+    /** Returns the size of an extent, which replaces this node in its parent when it is written. */
     @Override
     public int encodedBytes() {
         return Extent.ENCODED_BYTES;

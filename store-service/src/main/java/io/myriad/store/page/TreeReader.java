@@ -16,7 +16,7 @@ final class TreeReader {
         void reading(Extent extent) throws IOException;
     }
 
-    /** The value of a key: a read-only buffer from its position to its limit; null if there is none. */
+    /** Returns the value of a key as a read-only buffer, or null if the key does not exist. */
     static @Nullable ByteBuffer get(Pages pages, Extent root, byte[] key, BeforeRead before) throws IOException {
         Extent at = root;
         while (true) {
@@ -46,7 +46,7 @@ final class TreeReader {
         return valueIn(pages.read(run.extent(), run.rest()), run.extent(), pages);
     }
 
-    /** The value in a run's content. */
+    /** Extracts the value from the content of its run. */
     static ByteBuffer valueIn(ByteBuffer content, Extent extent, Pages pages) throws IOException {
         RunKind.VALUE.expect(content, extent.page(), pages);
         return content.position(RunKind.HEADER_BYTES + Short.toUnsignedInt(content.getShort(2))).asReadOnlyBuffer();

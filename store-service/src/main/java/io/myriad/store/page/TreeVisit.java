@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands over the entries of an immutable tree in key order. Leaves and values are read into the same buffers again and again,
- * so that a tree of many gigabytes leaves no garbage. For one thread.
+ * Visits the entries of an immutable tree in key order. Buffers for leaves and values are reused, so that scanning a
+ * tree of many gigabytes creates no garbage. Not thread-safe.
  */
 final class TreeVisit {
     private final Pages pages;
@@ -19,8 +19,8 @@ final class TreeVisit {
     private ByteBuffer value = ByteBuffer.allocate(2 * Pages.PAGE_BYTES);
 
     /**
-     * @param from the first key
-     * @param to the key behind the last one; null: all
+     * @param from the start of the range (inclusive)
+     * @param to the end of the range (exclusive); null for no upper bound
      */
     TreeVisit(Pages pages, byte[] from, byte @Nullable [] to, PageReader.Visitor visitor) {
         this.pages = pages;
@@ -29,14 +29,14 @@ final class TreeVisit {
         this.visitor = visitor;
     }
 
-    /** Visits what is below a node. Returns false if the visitor ended it, or the last key has been passed. */
+    /** Visits a subtree. Returns false if the visitor stopped the traversal or the end of the range was reached. */
     boolean visit(Extent extent) throws IOException {
         leaf = pages.read(extent, Pages.NOTHING, leaf);
         NodePage node = NodePage.of(leaf, extent, pages);
         if (node.level() == 0) {
             return visitEntries(node);
         }
-        leaf = ByteBuffer.allocate(Pages.PAGE_BYTES); // this one stays in use while the nodes below are read
+        leaf = ByteBuffer.allocate(Pages.PAGE_BYTES); // the old buffer holds an inner node, which is needed while its children are read
         for (int index = node.childFor(from); index < node.count() && !isAtEnd(node, index); index++) {
             if (!visit(node.extent(index))) {
                 return false;
@@ -45,7 +45,10 @@ final class TreeVisit {
         return true;
     }
 
-    /** Whether no key below an inner node's entry is before the end. The first is always looked at: a key may be less than its entry's. */
+    /**
+     * Whether all keys of a child are at or after the end of the range. The first child's separator is ignored, because
+     * its keys may be smaller.
+     */
     private boolean isAtEnd(NodePage node, int index) {
         return to != null && (index > 0 ? node.compareKey(index, to) >= 0 : Arrays.compareUnsigned(from, to) >= 0);
     }

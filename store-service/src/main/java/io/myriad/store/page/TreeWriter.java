@@ -16,7 +16,7 @@ final class TreeWriter {
     /** Maximum size of the entries of a node. */
     static final int CAPACITY = Pages.PAGE_BYTES - RunKind.HEADER_BYTES;
 
-    /** A node whose entries take less is merged with a neighbour. */
+    /** A node whose entries are smaller than this in total is merged with a neighbour. */
     private static final int THIN_BYTES = CAPACITY / 4;
 
     private final Pages pages;
@@ -29,7 +29,7 @@ final class TreeWriter {
         this.editor = editor;
     }
 
-    /** Writes all that was edited; the editor goes on with the written tree. */
+    /** Writes all edited nodes and returns the new root. The editor continues with the written tree. */
     Extent write() throws IOException {
         Extent written = editor.root() instanceof TreeNode node ? writeRoot(node) : (Extent) editor.root();
         editor.root(written);
@@ -57,7 +57,7 @@ final class TreeWriter {
         return (Extent) parts.value(0);
     }
 
-    /** Drops the empty among the nodes below and merges the thin ones with a neighbour. */
+    /** Removes empty descendants of a node and merges underfull ones with a neighbour. */
     private void settle(TreeNode node) throws IOException {
         if (node.level() == 0) {
             return;
@@ -99,7 +99,7 @@ final class TreeWriter {
         }
     }
 
-    /** Writes a node, as many pages as it fills; returns their entries for the node above, as a node. */
+    /** Writes a node to as many pages as it needs. Returns a node with the parent's entries for these pages. */
     private TreeNode cut(TreeNode node, boolean last) throws IOException {
         TreeNode above = new TreeNode(node.level() + 1);
         int parts = (node.entryBytes() + CAPACITY - 1) / CAPACITY;

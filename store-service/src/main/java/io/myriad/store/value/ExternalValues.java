@@ -12,34 +12,43 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ExternalValues extends AutoCloseable {
 
-    /** Keeps one, which is not to be modified any more; it can be got when {@link #flush} has returned. Overwrites. */
+    /**
+     * Stores a key-value, overwriting any existing one. The array must not be modified afterwards. It can be read once
+     * {@link #flush} has returned.
+     */
     void put(long modRevision, int subRevision, byte[] keyValue) throws IOException;
 
-    /** Forgets one; that there is none is no error. */
+    /** Deletes a key-value. Deleting a missing one is not an error. */
     void delete(long modRevision, int subRevision) throws IOException;
 
     /**
-     * Returns when all that was put and deleted since the last time has been acknowledged; throws if any of it was not, after which all of it is to be done
-     * again.
+     * Waits until all puts and deletes since the last flush are acknowledged. If this throws, the caller must repeat
+     * all of them.
      */
     void flush() throws IOException;
 
-    /** The key-value that was put; null if there is none. Throws a {@link ValueStoreUnavailableException} if it cannot be asked for now, and another one if what is there is not what was put. */
+    /**
+     * Returns a stored key-value, or null if it does not exist. Throws {@link ValueStoreUnavailableException} if the
+     * server is unavailable, and another {@link IOException} if the stored data is corrupt.
+     */
     byte @Nullable [] get(long modRevision, int subRevision) throws IOException;
 
-    /** Several, in the order that they are asked for, in few round trips; null for each that there is none of. All of them are in memory at once, so the caller bounds how many. */
+    /**
+     * Reads several key-values in few round trips and returns them in request order, with null for missing ones. All
+     * are held in memory at once, so the caller must limit their number.
+     */
     byte[] @Nullable [] getAll(long[] modRevisions, int[] subRevisions) throws IOException;
 
     /**
-     * Whether flushed values were lost, for example in a failover; returns true once. The caller must then put all values
-     * again that it still has.
+     * Whether flushed values were lost, for example in a failover; returns true once. The caller must then put all
+     * values again that it still has.
      */
     boolean hasLostValues();
 
-    /** Forgets everything of this member, what was not flushed included. */
+    /** Deletes all values of this member, including unflushed ones. */
     void clear() throws IOException;
 
-    /** Gives up what was not flushed. */
+    /** Closes the connections and discards unflushed changes. */
     @Override
     void close();
 }

@@ -15,12 +15,12 @@ import io.lettuce.core.RedisCommandTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns errors of the value store into messages for operators. They never contain the password, nor the library's
- * exceptions, which may.
+ * Turns errors of the value store into messages for operators. They never contain the password, nor the client
+ * library's exceptions, which may contain it.
  */
 final class RedisErrors {
 
-    /** Something is wrong with a value, not with the server. */
+    /** Error code that concerns a single value and not the server. */
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final String OUT_OF_MEMORY = "OOM";
 
@@ -34,7 +34,10 @@ final class RedisErrors {
         return new IOException("the value store " + options.address() + " " + what);
     }
 
-    /** Of anything that the library throws; one that may pass by itself, or when the server has been seen to, is a {@link ValueStoreUnavailableException}. */
+    /**
+     * Translates an exception of the client library. Errors that are transient, or that end when the server is
+     * repaired, become a {@link ValueStoreUnavailableException}.
+     */
     IOException of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             String words = switch (cause) {
@@ -77,18 +80,20 @@ final class RedisErrors {
         return "does not answer: it may be stopped, overloaded or unreachable";
     }
 
-    /** Whether the server may be another one now, so that its address is to be looked up and connected to again. */
+    /**
+     * Whether the error suggests a failover, so that the address must be resolved again and the connections reopened.
+     */
     static boolean isOfAnotherServer(Throwable thrown) {
         String code = code(thrown);
         return code.equals("READONLY") || code.equals("MASTERDOWN");
     }
 
-    /** Whether the server answered, and refused. */
+    /** Whether the server responded with an error reply. */
     static boolean isReply(ExecutionException thrown) {
         return thrown.getCause() instanceof RedisCommandExecutionException;
     }
 
-    /** The first word of what the server said; empty if it said nothing. */
+    /** Returns the first word of the server's error reply, or an empty string if there was no reply. */
     private static String code(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof RedisCommandExecutionException reply) {
@@ -140,7 +145,7 @@ final class RedisErrors {
         return cause;
     }
 
-    /** Servers repeat what they do not understand, which may be the password. */
+    /** Returns the error text with the password masked, because servers echo commands that they do not understand. */
     private String text(Throwable thrown) {
         @Nullable
         String message = thrown.getMessage();

@@ -30,7 +30,7 @@ final class RedisHandshake implements RedisLink.Greeting {
     private static final String APPEND_ONLY = "appendonly";
     private static final String APPEND_FORCE = "appendfsync";
 
-    /** Not what the keys of values begin with, which are deleted together. */
+    /** Prefix of owner keys. It differs from the prefix of value keys, so that clearing the values keeps the owner. */
     private static final String OWNER = "myriad:owner:";
 
     private final ValueStoreOptions options;
@@ -39,7 +39,7 @@ final class RedisHandshake implements RedisLink.Greeting {
     private final RedisErrors faults;
     private final Pattern ownLine;
 
-    /** @param name of this member's connections that write */
+    /** @param name the client name of this member's write connections */
     RedisHandshake(ValueStoreOptions options, ValueNamespace namespace, String name, RedisTimeouts timeouts,
             RedisErrors faults) {
         this.options = options;
@@ -85,7 +85,7 @@ final class RedisHandshake implements RedisLink.Greeting {
                     "Value store {} does not report all of maxmemory-policy, appendonly and appendfsync, cannot verify its persistence",
                     options.address());
         } else if (!"yes".equals(settings.get(APPEND_ONLY))) {
-            // Its snapshots are an hour apart, at worst, and what was written meanwhile is in no log any more.
+            // Redis snapshots can be an hour apart, and values written since then are no longer in the Raft log.
             LOG.warn(
                     "Value store {} has no append-only file and loses the values written since its last snapshot when it stops: set appendonly to yes",
                     options.address());
@@ -96,7 +96,10 @@ final class RedisHandshake implements RedisLink.Greeting {
         }
     }
 
-    /** Data directories that were written before each had a prefix of its own may share one: who comes second would delete and overwrite what the first has. */
+    /**
+     * Verifies that this data directory owns its key prefix. Directories created before prefixes were unique may share
+     * one, and the second would delete and overwrite the values of the first.
+     */
     private void checkOwner(RedisAsyncCommands<byte[], byte[]> commands)
             throws IOException, ExecutionException, TimeoutException, InterruptedException {
         byte[] key = (OWNER + namespace.prefix()).getBytes(StandardCharsets.US_ASCII);
@@ -113,8 +116,8 @@ final class RedisHandshake implements RedisLink.Greeting {
     }
 
     /**
-     * Ends connections that wrote for this member before. What they have sent may lie at a server that stood still, to be done after what this connection sends: a deletion would
-     * take a value away that has been put again.
+     * Kills this member's earlier write connections. A stalled server could otherwise execute their commands after
+     * those of this connection, and a late delete would remove a value that has been put again.
      */
     private void endOthers(RedisAsyncCommands<byte[], byte[]> commands)
             throws ExecutionException, TimeoutException, InterruptedException {

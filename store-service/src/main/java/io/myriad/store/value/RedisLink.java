@@ -45,9 +45,10 @@ final class RedisLink implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Nothing is opened yet.
+     * Creates the link without connecting.
      *
-     * @param otherServer told when the address seems to belong to another server now, which all connections have to be opened to again
+     * @param otherServer called when the address seems to belong to another server after a failover, so that all
+     *         connections must be reopened
      */
     RedisLink(RedisClient client, RedisURI uri, Greeting greeting, RedisTimeouts timeouts, RedisErrors faults,
             ValueMetrics metrics, LongSupplier nanoTime, Runnable otherServer) {
@@ -66,7 +67,10 @@ final class RedisLink implements AutoCloseable {
         connection();
     }
 
-    /** Sends commands in their order and returns when the server has done each; throws if it has not, or may not have, done one of them. */
+    /**
+     * Sends commands in order and waits until the server has executed all of them. Throws if one failed or its outcome
+     * is unknown.
+     */
     void exchange(List<? extends AsyncCommand<byte[], byte[], ?>> commands) throws IOException {
         StatefulRedisConnection<byte[], byte[]> used = connection();
         long start = nanoTime.getAsLong();
@@ -81,7 +85,7 @@ final class RedisLink implements AutoCloseable {
         } catch (ExecutionException | TimeoutException | RedisException e) {
             metrics.failed();
             if (e instanceof TimeoutException || !used.isOpen()) {
-                // What is still under way on it must not be done after what comes next.
+                // Drop the connection, so that its in-flight commands are not executed after later ones.
                 drop(used);
             } else if (RedisErrors.isOfAnotherServer(e)) {
                 otherServer.run();
@@ -137,7 +141,7 @@ final class RedisLink implements AutoCloseable {
             throw faults.of(e);
         } finally {
             if (!greeted) {
-                // It may still open.
+                // The connection attempt may still succeed; close the connection then.
                 opening.thenAccept(StatefulRedisConnection::closeAsync);
             }
         }

@@ -18,7 +18,7 @@ final class RedisLogin implements RedisLink.Greeting {
     private final byte[] name;
     private final RedisTimeouts timeouts;
 
-    /** @param name what the server lists the connection under */
+    /** @param name the client name under which the server lists the connection */
     RedisLogin(ValueStoreOptions options, String name, RedisTimeouts timeouts) {
         this.options = options;
         this.name = name.getBytes(StandardCharsets.US_ASCII);
@@ -41,7 +41,7 @@ final class RedisLogin implements RedisLink.Greeting {
         try {
             timeouts.await(commands.clientSetname(name));
         } catch (ExecutionException e) {
-            // This may not be permitted. Callers that need the name will notice.
+            // The user may lack permission to set the client name. Callers that need the name detect that.
             if (!RedisErrors.isReply(e)) {
                 throw e;
             }

@@ -16,11 +16,14 @@ import io.lettuce.core.RedisFuture;
  */
 record RedisTimeouts(Duration connect, Duration answer, Duration pause) {
 
-    /** A round trip may wait for a force of the server's disk; and a JVM that has just begun, on a machine that is busy, needs seconds for its first connection. */
+    /**
+     * The default timeouts. A round trip may wait for an fsync on the server, and a newly started JVM on a busy machine
+     * needs seconds for its first connection.
+     */
     static final RedisTimeouts STANDARD = new RedisTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(10),
             Duration.ofMillis(500));
 
-    /** An answer to something that is asked at a connection's beginning. */
+    /** Waits for the reply to a handshake command, up to the connect timeout. */
     <T> T await(RedisFuture<T> answer) throws ExecutionException, TimeoutException, InterruptedException {
         return answer.get(connect.toNanos(), TimeUnit.NANOSECONDS);
     }

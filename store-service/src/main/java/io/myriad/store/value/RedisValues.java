@@ -43,31 +43,33 @@ import io.netty.resolver.DefaultAddressResolverGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values in a server that speaks Redis' protocol, version 2, which Valkey, Tair and proxies speak too.
+ * Stores values in a server that speaks the Redis protocol (RESP2), such as Redis, Valkey, Tair or a proxy.
  *
- * <p>A key is {@code myriad:}, the prefix of a {@link ValueNamespace} 16 bytes, revision 8, place within the revision 4, big-endian. So members can share a server, and nobody needs to
- * know what a member has there to take it away: {@link #clear} looks for the first two. A value is a CRC-32C of revision, place and key-value, 4 bytes, and the key-value: the
- * server is not in the chain of checksums that leads from the page file's root to everything else.
+ * <p>A key consists of {@code myriad:}, the prefix of a {@link ValueNamespace} (16 bytes), the revision (8) and the
+ * sub-revision (4), big-endian. So members can share a server, and {@link #clear} can find all keys of a member by
+ * their prefix. A value consists of a CRC-32C over revision, sub-revision and key-value (4 bytes), then the key-value.
+ * It needs its own checksum because the page file's checksums do not cover the server.
  *
- * <p>Puts and deletes are sent when {@link #BATCH_BYTES} or {@link #BATCH_COMMANDS} are together, and go on when all of them are answered, so that no more than that is in memory.
- * They have a connection of their own, on which a reader never waits for them.
+ * <p>Puts and deletes are sent in batches of {@link #BATCH_BYTES} or {@link #BATCH_COMMANDS}, and the caller waits for
+ * each batch to be acknowledged, which bounds memory use. They use a separate connection, so reads never wait behind
+ * them.
  */
 public final class RedisValues implements ExternalValues {
 
-    /** What is sent before an answer is waited for, unless one value alone is longer. */
+    /** Maximum size of a pipelined batch, unless a single value is larger. */
     static final int BATCH_BYTES = 1 << 20;
-    /** Commands that are sent before an answer is waited for. */
+    /** Maximum number of commands in a pipelined batch. */
     static final int BATCH_COMMANDS = 512;
-    /** Keys that {@link #clear} lets the server look at in a step, whosever they are. */
+    /** Number of keys, of any owner, that the server examines per {@code SCAN} call of {@link #clear}. */
     private static final int SCAN_KEYS = 1000;
     static final byte[] PREFIX = {'m', 'y', 'r', 'i', 'a', 'd', ':'};
     private static final int PREFIX_BYTES = PREFIX.length + 2 * Long.BYTES;
     private static final int KEY_BYTES = PREFIX_BYTES + Long.BYTES + Integer.BYTES;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
     private static final String FIRST_CURSOR = "0";
-    /** Netty's threads, of which the library has its own; two connections need no more. */
+    /** Size of the client library's own Netty thread pools; enough for two connections. */
     private static final int THREADS = 2;
-    /** How long the end waits for those threads. */
+    /** Timeout for stopping the client library's threads. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(2);
 
     private final byte[] prefix;
@@ -81,11 +83,17 @@ public final class RedisValues implements ExternalValues {
     private int batchBytes;
     /** The key of the last value in the batch. */
     private byte @Nullable [] lastPut;
-    /** The key of the newest value that the server has acknowledged: what a replica had not got when it took over is missing from the end. */
+    /**
+     * The key of the newest value that the server has acknowledged. It is used to detect data loss in a failover,
+     * because a lagging replica lacks the newest writes.
+     */
     private volatile byte @Nullable [] newest;
     private final AtomicBoolean lost = new AtomicBoolean();
 
-    /** Connects; throws with a message for the user if the server cannot be used or would not keep what it is given. */
+    /**
+     * Connects to the server. Throws with a message for the user if the server is unusable or is configured to evict
+     * data.
+     */
     public static RedisValues open(ValueStoreOptions options, ValueNamespace namespace, ValueMetrics metrics)
             throws IOException {
         return open(options, namespace, metrics, RedisTimeouts.STANDARD, System::nanoTime);
@@ -115,7 +123,8 @@ public final class RedisValues implements ExternalValues {
         faults = new RedisErrors(options);
         prefix = ByteBuffer.allocate(PREFIX_BYTES).put(PREFIX).putLong(namespace.prefix().getMostSignificantBits())
                 .putLong(namespace.prefix().getLeastSignificantBits()).array();
-        // The library would use a resolver of its own, which keeps addresses as long as a name server says. The JVM's looks them up anew for each connection (see DnsCacheTtl).
+        // Use the JVM's resolver, which resolves the name again for each connection (see DnsCacheTtl). The library's
+        // own resolver would cache addresses for their DNS TTL.
         resources = ClientResources.builder().ioThreadPoolSize(THREADS).computationThreadPoolSize(THREADS)
                 .addressResolverGroup(DefaultAddressResolverGroup.INSTANCE).build();
         client = RedisClient.create(resources);
@@ -151,7 +160,10 @@ public final class RedisValues implements ExternalValues {
         return lost.getAndSet(false);
     }
 
-    /** A primary that has become a replica refuses writes only, and would go on to answer readers with what it has. */
+    /**
+     * Closes both connections. A primary that has become a replica rejects only writes, and would keep serving stale
+     * reads.
+     */
     private void disconnect() {
         writer.disconnect();
         reader.disconnect();
@@ -177,7 +189,7 @@ public final class RedisValues implements ExternalValues {
                 .sslOptions(tls.build()).build();
     }
 
-    /** Without what the library would have to say to the server: see {@link RedisLogin}. */
+    /** Returns the server's URI without credentials, database and client name, which {@link RedisLogin} sets. */
     private static RedisURI uri(ValueStoreOptions options, RedisTimeouts timeouts) {
         return RedisURI.Builder.redis(options.host(), options.port()).withTimeout(timeouts.connect())
                 .withSsl(options.tls()).withVerifyPeer(SslVerifyMode.FULL).build();
@@ -301,7 +313,10 @@ public final class RedisValues implements ExternalValues {
         } while (!cursor.equals(FIRST_CURSOR));
     }
 
-    /** What all keys with a prefix match, and no other: a prefix has any bytes, those that mean something in a pattern too. */
+    /**
+     * Returns a glob pattern that matches exactly the keys with a prefix. Special characters are escaped, because the
+     * prefix is binary.
+     */
     static byte[] pattern(byte[] prefix) {
         ByteBuffer pattern = ByteBuffer.allocate(2 * prefix.length + 1);
         for (byte each : prefix) {

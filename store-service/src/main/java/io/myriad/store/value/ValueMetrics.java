@@ -12,7 +12,7 @@ public final class ValueMetrics {
     private final LongAdder received;
     private final LongAdder failures = new LongAdder();
 
-    /** Begins to report; once for a registry. */
+    /** Registers the metrics. Call it once per registry. */
     public ValueMetrics(MetricRegistry registry) {
         roundTrips = registry.histogram("myriad_value_store_round_trip_duration_seconds",
                 "The latency distributions of round trips to the value store; one carries many commands.", 0.0001, 17);

@@ -30,7 +30,10 @@ public record ValueNamespace(UUID prefix, UUID owner) {
         return new ValueNamespace(random, random);
     }
 
-    /** That of values which were written when there was no such file: the numbers of cluster and member, which others may have too. */
+    /**
+     * Returns the namespace of a data directory created before namespace files existed. It is derived from the cluster
+     * and member IDs and may not be unique.
+     */
     public static ValueNamespace ofMember(long clusterId, long memberId) {
         return new ValueNamespace(new UUID(clusterId, memberId), UUID.randomUUID());
     }
@@ -52,7 +55,7 @@ public record ValueNamespace(UUID prefix, UUID owner) {
         }
     }
 
-    /** Writes it to a directory, forced to disk. */
+    /** Writes the namespace file to a directory and syncs it to disk. */
     public void write(Path directory) throws IOException {
         String text = "# Where this member's values are in the value store. Written once. Do not edit.\n" + PREFIX + "="
                 + prefix + "\n" + OWNER + "=" + owner + "\n";

@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where values are kept, as a URL says it: {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or {@code rediss://…[?ca=FILE][&cert=FILE&key=FILE]} for TLS. User and password are
- * percent-encoded. Neither they nor a URL that is wrong are ever part of a message.
+ * The connection settings of the value store, parsed from {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or
+ * {@code rediss://…[?ca=FILE][&cert=FILE&key=FILE]} for TLS. User and password are percent-encoded. Error messages
+ * never contain them, nor an invalid URL.
  *
- * @param authorities certificates in PEM that are trusted; null: those that the JVM trusts
- * @param certificate what the store shows to a server that asks for it, in PEM; null: nothing
- * @param key of that certificate
- * @param user empty: the server's default user
- * @param password empty: none
+ * @param authorities PEM file with trusted CA certificates; null for the JVM's trust store
+ * @param certificate PEM file with the client certificate; null for none
+ * @param key private key file of the client certificate
+ * @param user empty for the server's default user
+ * @param password empty for none
  */
 public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullable Path certificate,
         @Nullable Path key, String host, int port, String user, String password, int database) {
@@ -34,7 +35,7 @@ public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullab
     private static final String KEY = "key";
     private static final String EXPECTED = "expected redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] or rediss://...[?ca=FILE&cert=FILE&key=FILE]";
 
-    /** Reads a URL; throws with what is wrong with it. */
+    /** Parses a URL; throws with the reason if it is invalid. */
     public static ValueStoreOptions parse(String url) {
         URI uri = uri(url);
         boolean tls = TLS_SCHEME.equals(uri.getScheme());
@@ -68,7 +69,7 @@ public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullab
         try {
             return new URI(url);
         } catch (URISyntaxException e) {
-            // Its message has the URL.
+            // The exception's message contains the URL, and so possibly the password.
             throw wrong("invalid URL, or a special character in user or password is not written as %XX");
         }
     }
@@ -84,7 +85,7 @@ public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullab
                 return database;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw wrong("database must be a number from 0");
     }
@@ -111,12 +112,12 @@ public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullab
         return files;
     }
 
-    /** All files that it names. */
+    /** Returns the TLS files that the URL refers to. */
     List<Path> files() {
         return Stream.of(authorities, certificate, key).filter(Objects::nonNull).toList();
     }
 
-    /** As RFC 3986 has it, where a plus sign is one. */
+    /** Percent-decodes as in RFC 3986, where a plus sign is not a space. */
     private static String decode(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }

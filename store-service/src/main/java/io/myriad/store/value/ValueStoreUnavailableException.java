@@ -12,13 +12,13 @@ public final class ValueStoreUnavailableException extends IOException {
 
     private final boolean full;
 
-    /** @param full whether it can be read, but has no room for more */
+    /** @param full whether the server is readable but out of memory or disk space */
     ValueStoreUnavailableException(String message, boolean full) {
         super(message);
         this.full = full;
     }
 
-    /** Whether values can be read and deleted, but there is no room for more. */
+    /** Whether values can be read and deleted, but the server has no space for new ones. */
     public boolean isFull() {
         return full;
     }

@@ -15,7 +15,7 @@ public final class Wire {
         return fieldNumber << 3 | wireType;
     }
 
-    /** Bytes that {@code value} takes as a varint, 1 to 10; negative values take 10. */
+    /** Returns the size of a value as a varint, 1 to 10 bytes; negative values take 10. */
     public static int varintSize(long value) {
         return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }

@@ -16,7 +16,7 @@ public final class WireMessage {
         this.size = size;
     }
 
-    /** A message that is an array, not copied. */
+    /** Wraps an encoded message without copying it. */
     public static WireMessage of(byte[] bytes) {
         return new WireMessage(new byte[][]{bytes}, bytes.length);
     }
@@ -26,17 +26,17 @@ public final class WireMessage {
         return size;
     }
 
-    /** How many arrays there are. */
+    /** Returns the number of byte arrays. */
     public int parts() {
         return parts.length;
     }
 
-    /** An array, not a copy. */
+    /** Returns one of the byte arrays without copying it. */
     public byte[] part(int index) {
         return parts[index];
     }
 
-    /** All of it in an array of its own. */
+    /** Copies the whole message into a new array. */
     public byte[] toByteArray() {
         byte[] bytes = new byte[size];
         int at = 0;
@@ -48,7 +48,7 @@ public final class WireMessage {
     }
 
     /**
-     * Puts a message together from its fields, in their order. Their numbers are below 16.
+     * Builds a message from its fields, in order. Field numbers must be below 16.
      *
      * <pre>{@code
      * new WireMessage.Builder(2).fields(header).bytes(2, keyValue).varint(4, count).build()
@@ -56,42 +56,42 @@ public final class WireMessage {
      */
     public static final class Builder {
 
-        /** A tag of one byte and the longest number. */
+        /** Size of a one-byte tag plus the longest varint. */
         private static final int LONGEST_BYTES = 11;
         private static final int MOST_OWN_BYTES = 4 * LONGEST_BYTES;
 
         private byte[][] parts;
         private int count;
         private long size;
-        /** Tags, lengths and numbers that follow the last array. */
+        /** Buffer for the tags, lengths and varints added since the last shared array. */
         private final byte[] own = new byte[MOST_OWN_BYTES];
         private int ownLength;
 
-        /** @param shared how many arrays will be added, roughly */
+        /** @param shared the expected number of shared arrays */
         public Builder(int shared) {
             parts = new byte[2 * shared + 1][];
         }
 
-        /** Fields that are encoded already; not copied. */
+        /** Adds fields that are already encoded, without copying them. */
         public Builder fields(byte[] encoded) {
             endOwn();
             append(encoded);
             return this;
         }
 
-        /** A number; left out if it is 0, as proto3 has it. */
+        /** Adds a varint field, unless its value is 0, which proto3 omits. */
         public Builder varint(int number, long value) {
             makeRoom();
             ownLength = Wire.putVarintField(own, ownLength, number, value);
             return this;
         }
 
-        /** Text, bytes or an encoded message; not copied. */
+        /** Adds a length-delimited field (string, bytes or encoded message) without copying it. */
         public Builder bytes(int number, byte[] content) {
             return prefix(number, content.length).fields(content);
         }
 
-        /** A message. */
+        /** Adds a nested message field. */
         public Builder message(int number, WireMessage message) {
             prefix(number, message.size);
             for (byte[] part : message.parts) {
@@ -100,14 +100,14 @@ public final class WireMessage {
             return this;
         }
 
-        /** Tag and length of a message whose fields follow. */
+        /** Adds the tag and length of a nested message whose fields are added next. */
         public Builder prefix(int number, int length) {
             makeRoom();
             ownLength = Wire.putLengthPrefix(own, ownLength, number, length);
             return this;
         }
 
-        /** The message; throws {@link ArithmeticException} beyond 2 GiB. */
+        /** Returns the message; throws {@link ArithmeticException} if it exceeds 2 GiB. */
         public WireMessage build() {
             endOwn();
             return new WireMessage(count == parts.length ? parts : Arrays.copyOf(parts, count),
