@@ -5,29 +5,32 @@ import java.util.List;
 import io.myriad.api.value.Cidr;
 
 /**
- * The addresses of the simulated network. Nodes get one each from 10.64.0.0/10 and fd00:10:64::/64. Pods get theirs from
- * ranges of their node: parts of the cluster's ranges if these are given, otherwise of 10.128.0.0/9 and, when that is full,
- * 240.0.0.0/5. Nothing listens there.
+ * Address plan of the simulated network. Each node gets one address from 10.64.0.0/10 and fd00:10:64::/64. Pod IPs come
+ * from the node's pod CIDRs, which are subnets of the cluster CIDRs if those are configured, otherwise of 10.128.0.0/9
+ * and, once that is exhausted, 240.0.0.0/5. Nothing listens on these addresses.
  */
 final class Addresses {
     private static final Cidr IPV4_NODES = Cidr.parse("10.64.0.0/10");
     private static final Cidr IPV6_NODES = Cidr.parse("fd00:10:64::/64");
     private static final Cidr PODS = Cidr.parse("10.128.0.0/9");
     private static final Cidr FURTHER_PODS = Cidr.parse("240.0.0.0/5");
-    /** The usual range of a node, used if the cluster's range has at least 256 of them. */
+    /** The usual mask size of a node's IPv6 pod CIDR, used if the cluster CIDR holds at least 256 such subnets. */
     private static final int IPV6_NODE_PREFIX = 64;
     private static final int NODE_BITS_MAX = 21;
 
     private Addresses() {}
 
-    /** A node's own addresses: one in the family of each of its pods' ranges. */
+    /** Returns a node's IP addresses, one for the IP family of each of its pod CIDRs. */
     static List<String> ofNode(int index, List<Cidr> podRanges) {
         return podRanges.stream()
                 .map(range -> (range.isIpv4() ? IPV4_NODES : IPV6_NODES).part(index + 1, range.bits()).address())
                 .toList();
     }
 
-    /** The length of the prefix of a node's range for so many pods; half of the range stays free, as in real clusters. */
+    /**
+     * Returns the mask size of a node's pod CIDR for the given pod capacity. Half of the CIDR stays free, as in real
+     * clusters.
+     */
     private static int prefixLength(Cidr cluster, int pods) {
         if (!cluster.isIpv4() && cluster.prefix() <= IPV6_NODE_PREFIX - Byte.SIZE) {
             return IPV6_NODE_PREFIX;
@@ -44,15 +47,15 @@ final class Addresses {
         return bits < 0 ? 0 : 1 << Math.min(bits, NODE_BITS_MAX);
     }
 
-    /** How many nodes have room in the network when each takes so many pods. */
+    /** Returns the maximum number of nodes that fit into the cluster CIDRs, given the pod capacity of a node. */
     static int nodesMax(List<Cidr> cluster, int pods) {
         return cluster.stream().mapToInt(range -> nodesIn(range, pods)).min()
                 .orElse(nodesIn(PODS, pods) + nodesIn(FURTHER_PODS, pods));
     }
 
     /**
-     * The ranges of a node's pods, such as {@code 10.128.3.0/24}. The cluster's ranges are used from their end, because the
-     * controller gives real nodes theirs from the beginning.
+     * Returns a node's pod CIDRs, such as {@code 10.128.3.0/24}. They are allocated from the end of the cluster CIDRs,
+     * because the node IPAM controller allocates those of real nodes from the beginning.
      */
     static List<Cidr> podRanges(List<Cidr> cluster, int index, int pods) {
         if (!cluster.isEmpty()) {

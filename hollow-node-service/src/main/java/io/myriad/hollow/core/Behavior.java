@@ -5,24 +5,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the simulated containers of a pod do, as the pod's annotations and their commands ask for it.
+ * The simulated behavior of a pod's containers, derived from the pod's annotations and the containers' commands.
  *
- * @param container the only container that does so, or empty for all
- * @param runSeconds after how many seconds they end by themselves, or -1
- * @param exitCode the exit code they end with then, or -1
- * @param startSeconds how long they do not answer their probes at first
- * @param flapSeconds how long they are ready, and then not ready, in turn; or -1
- * @param fault what goes wrong with them
- * @param probes those that tell of it, at most one of a kind
- * @param problems what is wrong with the annotations themselves
+ * @param container the only container with this behavior, or empty for all containers
+ * @param runSeconds the time after which the containers exit, or -1
+ * @param exitCode their exit code, or -1
+ * @param startSeconds how long their probes fail after a start
+ * @param flapSeconds the interval at which they alternate between ready and not ready, or -1
+ * @param fault the injected fault
+ * @param probes the probes that detect the behavior, at most one of each kind
+ * @param problems validation errors of the annotations
  */
 record Behavior(String container, int runSeconds, int exitCode, int startSeconds, int flapSeconds, Fault fault,
         List<Probe> probes, List<String> problems) {
-    /** What can go wrong with containers. */
+    /** A fault that is injected into containers. */
     enum Fault {
         NONE(""),
         IMAGE_PULL("image-pull"),
-        /** No annotation asks for it, but the name of a container's image. */
+        /** Caused by an invalid image name, not by an annotation. */
         IMAGE_NAME(""),
         INIT("init"),
         INIT_HANGS("init-hang"),
@@ -32,7 +32,7 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
         OUT_OF_MEMORY("oom"),
         EVICTION("eviction");
 
-        /** As annotations name it. */
+        /** The value of the annotation {@code myriad.io/fail}. */
         final String text;
 
         Fault(String text) {
@@ -40,33 +40,36 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
         }
     }
 
-    /** That of a pod without annotations. */
+    /** The behavior of a pod without annotations. */
     static final Behavior ORDINARY = new Behavior("", -1, -1, 0, -1, Fault.NONE, List.of(), List.of());
 
-    /** How long containers run that are to end, but do not say when. */
+    /** Default run time of containers that must exit but specify no duration. */
     private static final long MOMENT_MILLIS = 1_000;
 
-    /** The same for a container that ends so, or for all if its name is empty; -1 as for the fields. */
+    /**
+     * Returns a copy in which the named container, or all containers if the name is empty, exits with the given delay
+     * and code (-1: unspecified).
+     */
     Behavior ending(String ended, int afterSeconds, int withExitCode) {
         return new Behavior(ended, afterSeconds, withExitCode, startSeconds, flapSeconds, fault, probes, problems);
     }
 
-    /** What becomes of a pod with a container whose image has no possible name. */
+    /** Returns the behavior of a pod in which the named container has an invalid image name. */
     Behavior refusing(String refused) {
         return new Behavior(refused, -1, -1, 0, -1, Fault.IMAGE_NAME, probes, problems);
     }
 
-    /** Whether it says how the containers end, so that their commands do not count. */
+    /** Whether the annotations determine how the containers exit, in which case their commands are ignored. */
     boolean overridesCommands() {
         return runSeconds >= 0 || exitCode >= 0 || fault != Fault.NONE;
     }
 
-    /** Whether a container of the pod behaves so; the others just run. */
+    /** Whether this behavior applies to the container. The other containers run normally. */
     boolean concerns(Container one) {
         return container.isEmpty() || container.equals(one.name());
     }
 
-    /** After how long the containers end by themselves, or -1. */
+    /** Returns the time after which the containers exit on their own, or -1 if they keep running. */
     long endMillis(RestartPolicy policy) {
         if (runSeconds >= 0) {
             return runSeconds * 1_000L;
@@ -78,7 +81,7 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
         };
     }
 
-    /** The probe of a kind, or null if none is known. */
+    /** Returns the probe of the given kind, or null if there is none. */
     @Nullable
     Probe probe(Probe.Kind kind) {
         for (Probe probe : probes) {

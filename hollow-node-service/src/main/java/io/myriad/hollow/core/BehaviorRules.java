@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.selector.LabelSelector;
 
 /**
- * A file's rules for the behavior of pods that do not ask for one themselves:
+ * Rules from a behavior file, which give default behavior annotations to pods:
  *
  * <pre>
  * apiVersion: config.myriad.io/v1alpha1
@@ -29,19 +29,17 @@ import io.myriad.api.selector.LabelSelector;
  *   behavior: {fail: oom, run-seconds: 60}
  * </pre>
  *
- * <p>The first rule that matches a new pod gives it annotations. From then on only the annotations count, so that
- * everybody can see and change them. Strict: a field that is not known would select other pods than its author meant.
+ * <p>The first rule that matches a new pod annotates it. From then on only the annotations apply, so users can see and
+ * change them. Decoding is strict, since ignoring an unknown field would select other pods than the author intended.
  */
 public final class BehaviorRules {
-    /** Pods are left as they are. */
+    /** The empty rule set, which annotates no pod. */
     public static final BehaviorRules NONE = new BehaviorRules(List.of(), List.of());
 
-    /** The version of the file's format. */
     public static final String API_VERSION = "config.myriad.io/v1alpha1";
-    /** The kind of the file's document. */
     public static final String KIND = "Behavior";
 
-    /** A pod is selected if all conditions hold. */
+    /** A rule, which selects a pod if all its conditions match. */
     private record Rule(List<Predicate<JsonNode>> conditions, ObjectNode annotations) {
         boolean selects(JsonNode pod) {
             return conditions.stream().allMatch(condition -> condition.test(pod));
@@ -58,9 +56,9 @@ public final class BehaviorRules {
     }
 
     /**
-     * Reads a document of this kind.
+     * Parses a document of kind Behavior.
      *
-     * @throws IllegalArgumentException naming the field that is wrong
+     * @throws IllegalArgumentException with the path of the invalid field
      */
     public static BehaviorRules of(JsonNode document) {
         KnownFields.require(document, "", "apiVersion", "kind", "rules");
@@ -82,14 +80,14 @@ public final class BehaviorRules {
         return new BehaviorRules(List.copyOf(rules), List.copyOf(warnings));
     }
 
-    /** The rules and patterns that can match no pod, each with its field and the cause. */
+    /** Returns a warning, with field path and cause, for each rule or pattern that can never match a pod. */
     public List<String> warnings() {
         return warnings;
     }
 
     boolean isEmpty() { return rules.isEmpty(); }
 
-    /** The annotations that a new pod gets beside its own; null for none. */
+    /** Returns the annotations to add to a new pod, or null if there are none. */
     @Nullable
     ObjectNode annotations(JsonNode pod) {
         for (Rule rule : rules) {
@@ -107,7 +105,7 @@ public final class BehaviorRules {
         return rules.toString();
     }
 
-    // ---- reading
+    // ---- parsing
 
     private static Rule rule(JsonNode rule, String at, List<String> warnings) {
         KnownFields.require(rule, at, "namespaces", "labelSelector", "images", "ownerKinds", "behavior");
@@ -126,7 +124,7 @@ public final class BehaviorRules {
         return new Rule(List.copyOf(conditions), behavior(rule.path("behavior"), at + ".behavior"));
     }
 
-    /** The annotations, whose names are those of the fields after a prefix. */
+    /** Converts a rule's {@code behavior} field to annotations by prefixing its keys. */
     private static ObjectNode behavior(JsonNode behavior, String at) {
         if (!behavior.isObject()) {
             throw new IllegalArgumentException(at + ": must say what the pods do, such as {fail: oom}, or {}");
@@ -170,7 +168,7 @@ public final class BehaviorRules {
         return pod -> field.texts(pod).anyMatch(text -> globs.stream().anyMatch(glob -> glob.matches(text)));
     }
 
-    /** A label for which neither its absence nor any value meets all requirements of a valid selector. */
+    /** Returns a label key for which the selector's requirements contradict each other, if there is one. */
     private static Optional<String> contradictedLabel(JsonNode selector) {
         Map<String, ArrayNode> byKey = new LinkedHashMap<>();
         Function<String, ArrayNode> requirements = key -> byKey.computeIfAbsent(key,

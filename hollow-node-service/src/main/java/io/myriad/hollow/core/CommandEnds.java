@@ -4,17 +4,20 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** How the commands of a pod's containers end. Made on any thread, then used by the thread of {@link NodeLoop}. */
+/**
+ * The outcomes of the commands of a pod's containers. Created on any thread, then confined to the {@link NodeLoop}
+ * thread.
+ */
 public final class CommandEnds {
     /**
-     * How one container ends. Containers whose commands do not tell have none.
+     * How one container exits. There is no entry for a container whose command has an unknown outcome.
      *
-     * @param problem why it cannot start, or empty
+     * @param problem the reason why the container cannot start, or empty
      */
     record End(String container, long seconds, int exitCode, String problem) {}
 
     private final List<End> ends;
-    /** The last argument and result of {@link #complete}, so that the pods of a controller keep sharing a spec. */
+    /** Memoizes the last call of {@link #complete}, so that the pods of one controller keep sharing a spec. */
     private @Nullable PodSpec asked;
     private @Nullable PodSpec completed;
 
@@ -26,14 +29,14 @@ public final class CommandEnds {
         return ends;
     }
 
-    /** A spec whose containers keep running until it is known how their commands end. */
+    /** Returns a spec whose containers keep running, for use until the outcomes of their commands are known. */
     static PodSpec undecided(PodSpec spec) {
         return spec.restartPolicy() == RestartPolicy.ALWAYS
                 ? spec
                 : spec.with(spec.behavior().ending(spec.behavior().container(), Integer.MAX_VALUE, -1));
     }
 
-    /** A spec whose behavior includes what the commands do. */
+    /** Returns the spec with the outcomes of the commands merged into its behavior. */
     @SuppressWarnings("ReferenceEquality") // equal specs are shared, and comparing them is costly
     PodSpec complete(PodSpec spec) {
         PodSpec result = completed;
@@ -45,7 +48,7 @@ public final class CommandEnds {
         return result;
     }
 
-    /** The containers end when the last one does, with the first exit code that is not 0. */
+    /** All containers exit when the slowest one does, with the first non-zero exit code. */
     private Behavior together(Behavior behavior) {
         long seconds = 0;
         int exitCode = 0;
@@ -59,7 +62,10 @@ public final class CommandEnds {
                         exitCode == 0 ? -1 : exitCode);
     }
 
-    /** Of containers that are always restarted, the first that ends does so and the others keep running. */
+    /**
+     * With {@code restartPolicy: Always}, only the first container with a terminating command exits; the others keep
+     * running.
+     */
     private Behavior first(PodSpec spec) {
         Behavior behavior = spec.behavior();
         for (End end : ends) {

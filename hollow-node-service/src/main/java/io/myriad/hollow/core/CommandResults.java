@@ -10,13 +10,13 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the commands of pods end. Each command is run once for all pods that have it, away from the loop. Used by the thread
- * of {@link NodeLoop}.
+ * Caches the outcomes of pod commands. Each command runs once, on another thread, for all pods that share it. Confined
+ * to the {@link NodeLoop} thread.
  */
 final class CommandResults {
-    /** Results that are remembered; the least recently used is dropped first. */
+    /** Maximum number of cached results. */
     private static final int KNOWN_MAX = 4_096;
-    /** The results of pods with more containers are not remembered. */
+    /** Results of pods with more containers than this are not cached. */
     private static final int KNOWN_CONTAINERS_MAX = 16;
 
     private record Run(Future<?> future, Set<PodWorker> waiting) {}
@@ -29,7 +29,7 @@ final class CommandResults {
         this.api = api;
     }
 
-    /** The result if it is known. Otherwise returns null, and the pod is told later. */
+    /** Returns the cached result. On a miss, returns null and notifies the pod when the result is available. */
     @Nullable
     CommandEnds request(PodWorker pod, PodCommands commands) {
         CommandEnds ends = known.get(commands.key());
@@ -41,7 +41,7 @@ final class CommandResults {
         return ends;
     }
 
-    /** The pod no longer waits. Commands that no pod waits for are cancelled. */
+    /** Stops waiting on behalf of a pod, and cancels the run if no other pod waits for it. */
     void cancel(PodWorker pod, String key) {
         Run run = running.get(key);
         if (run != null && run.waiting().remove(pod) && run.waiting().isEmpty()) {

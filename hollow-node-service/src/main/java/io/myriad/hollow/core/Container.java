@@ -5,10 +5,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * A container of a pod.
  *
- * @param sidecar whether it is an init container that keeps running
+ * @param sidecar whether it is a restartable init container
  * @param resources its requests and limits
- * @param volumeMounts where its volumes are, as its status lists them
- * @param user whom it runs as, as its status tells
+ * @param volumeMounts the {@code volumeMounts} field of its status
+ * @param user the {@code user} field of its status
  */
 record Container(String name, String image, boolean sidecar, JsonNode resources, JsonNode volumeMounts,
         JsonNode user) {}

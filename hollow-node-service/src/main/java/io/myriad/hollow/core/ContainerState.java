@@ -3,24 +3,24 @@ package io.myriad.hollow.core;
 import java.time.Instant;
 import java.util.function.Function;
 
-/** What a container does. */
+/** The state of a container: waiting, running or terminated. */
 sealed interface ContainerState {
-    /** The exit code of a container that was killed. */
+    /** The exit code after SIGKILL. */
     int KILLED = 137;
-    /** The exit code of a container that was stopped with SIGTERM, which simulated containers do not handle. */
+    /** The exit code after SIGTERM, which simulated containers do not handle. */
     int STOPPED = 143;
 
-    /** What a running container's probes say. */
+    /** The result of a running container's probes. */
     enum Health {
-        /** Its startup probe has not succeeded yet. */
+        /** The startup probe has not succeeded yet. */
         STARTING, UNREADY, READY
     }
 
     /**
-     * It does not run yet, or not again.
+     * The container is waiting to start or restart.
      *
-     * @param alone whether the containers that the pod's annotations leave alone run meanwhile
-     * @param message may name the container
+     * @param alone whether the containers that the behavior does not apply to run in the meantime
+     * @param message builds the status message for a container
      */
     record Waiting(String reason, boolean alone, Function<Container, String> message) implements ContainerState {
         Waiting(String reason) {
@@ -29,9 +29,9 @@ sealed interface ContainerState {
     }
 
     /**
-     * It runs.
+     * The container is running.
      *
-     * @param failures how often a probe has failed in a row that can have it killed
+     * @param failures the number of consecutive failures of its startup or liveness probe
      */
     record Running(Instant started, Health health, int failures) implements ContainerState {
         boolean ready() {
@@ -40,9 +40,9 @@ sealed interface ContainerState {
     }
 
     /**
-     * It has ended.
+     * The container has terminated.
      *
-     * @param restarts how often it had been started again by then
+     * @param restarts its restart count at that time
      */
     record Terminated(int exitCode, String reason, int restarts, Instant started, Instant finished)
             implements

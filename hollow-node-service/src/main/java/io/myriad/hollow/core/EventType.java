@@ -1,10 +1,10 @@
 package io.myriad.hollow.core;
 
-/** Whether an event tells of the ordinary or of a trouble. */
+/** The {@code type} of an Event. */
 public enum EventType {
     NORMAL("Normal"), WARNING("Warning");
 
-    /** As events write it. */
+    /** The value in the API. */
     public final String text;
 
     EventType(String text) {

@@ -2,13 +2,13 @@ package io.myriad.hollow.core;
 
 import java.util.List;
 
-/** A pattern in which each asterisk stands for any text. */
+/** A pattern in which each asterisk matches any sequence of characters. */
 record Glob(List<String> literals) {
     static Glob of(String pattern) {
         return new Glob(List.of(pattern.split("\\*", -1)));
     }
 
-    /** Takes each literal where it first occurs, and never backtracks. */
+    /** Matches each literal at its first occurrence, without backtracking. */
     boolean matches(String text) {
         if (literals.size() == 1) {
             return text.equals(literals.getFirst());

@@ -2,19 +2,19 @@ package io.myriad.hollow.core;
 
 import java.util.List;
 
-/** A port of the node's own that a pod takes. */
+/** A host port that a pod uses. */
 record HostPort(String protocol, String address, int port) {
     private static final String ANY = "0.0.0.0";
 
-    /** Stands for the same port at one address or another. */
+    /** Pseudo-address that marks a port as used on at least one host IP. */
     private static final String SOME = "";
 
-    /** What a pod with this port adds to the set of a node's taken ports. */
+    /** Returns the entries that a pod with this port adds to the node's set of used host ports. */
     List<HostPort> claims() {
         return List.of(this, new HostPort(protocol, SOME, port));
     }
 
-    /** The members of that set which keep a pod from taking this port. */
+    /** Returns the entries in the node's set of used host ports that conflict with this port. */
     List<HostPort> conflicts() {
         return List.of(this, new HostPort(protocol, address.equals(ANY) ? SOME : ANY, port));
     }

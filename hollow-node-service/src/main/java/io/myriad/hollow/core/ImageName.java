@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Names of images, of which kubelets refuse some before they pull anything. */
+/** Validates and normalizes image references. A kubelet rejects invalid ones before pulling. */
 final class ImageName {
     private static final int LENGTH_MAX = 512;
     private static final String REPOSITORY = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
@@ -18,7 +18,7 @@ final class ImageName {
 
     private ImageName() {}
 
-    /** What is wrong with a name, in a kubelet's words; empty for a good one. */
+    /** Returns the kubelet's error message for an invalid image name, or empty if the name is valid. */
     static String problem(String image) {
         if (image.isEmpty() || image.length() <= LENGTH_MAX && REFERENCE.matcher(image).matches()) {
             return "";
@@ -30,18 +30,18 @@ final class ImageName {
                         : ": repository name (" + repository + ") must be lowercase");
     }
 
-    /** A name, or a pattern for names, without the default registry and its default path. */
+    /** Strips the default registry and its {@code library/} path from an image name or pattern. */
     static String withoutDefaultRegistry(String name) {
         return DEFAULT_REGISTRY.matcher(name).replaceFirst("");
     }
 
     /**
-     * The ways to write an image: as it is, without its digest, and without its tag or with the default one; each also
-    * without the default registry.
+     * Returns the equivalent forms of an image name: unchanged, without the digest, and without the tag or with the
+     * default tag; each also without the default registry.
      */
     static Stream<String> spellings(String image) {
         if (image.length() > LENGTH_MAX) {
-            return Stream.empty(); // the pod is refused for it
+            return Stream.empty(); // the pod fails with InvalidImageName
         }
         String tagged = image.split("@", 2)[0];
         int colon = tagged.indexOf(':', tagged.lastIndexOf('/') + 1);
@@ -53,7 +53,7 @@ final class ImageName {
                 .flatMap(one -> versions.stream().map(version -> one + version)).distinct();
     }
 
-    /** The name without its registry, with the one that Docker's own images have. */
+    /** Returns the image name without its registry. Official Docker images get the prefix {@code library/}. */
     private static String repository(String image) {
         int slash = image.indexOf('/');
         String first = slash < 0 ? "" : image.substring(0, slash);

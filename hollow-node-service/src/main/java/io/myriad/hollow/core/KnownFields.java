@@ -4,15 +4,15 @@ import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
 
-/** Refuses fields of a configuration that would have no effect. */
+/** Rejects unknown fields in a configuration document. */
 public final class KnownFields {
     private KnownFields() {}
 
     /**
-     * Makes sure that an object has no others.
+     * Checks that an object has only known fields.
      *
-     * @param at where it is in its document, such as {@code rules[0]}, or empty
-     * @throws IllegalArgumentException naming the field
+     * @param at the object's path in the document, such as {@code rules[0]}, or empty
+     * @throws IllegalArgumentException with the path of the unknown field
      */
     public static void require(JsonNode object, String at, String... known) {
         if (!object.isObject()) {

@@ -18,23 +18,23 @@ import io.myriad.api.value.Quantity;
  * A simulated kubelet: registers its Node, renews its Lease, reports its status and runs its pods.
  *
  * <pre>
- *   (start) --registered--> lease written, pods watched, then for ever: renew every quarter of the lease's duration,
+ *   (start) --registered--> write the lease, watch pods, then repeat: renew every quarter of the lease duration,
  *                           report the status at long intervals
  * </pre>
  *
- * <p>If the API shows another state of the node or its pods than the kubelet knows, the kubelet writes its own again:
- * at once when a watch reports the difference, else with the next renewal of the lease.
+ * <p>If the status of the node or a pod in the API differs from the kubelet's, the kubelet rewrites it: immediately
+ * when a watch reports the difference, otherwise at the next lease renewal.
  *
- * <p>An existing Node is adopted with its running pods. A Node that is deleted stays deleted until the process
+ * <p>An existing Node is adopted with its running pods. A deleted Node is not registered again until the process
  * restarts, as with a real kubelet.
  */
 final class Kubelet {
     private static final long RETRY_MILLIS = 1_000;
     private static final double RETRY_JITTER = 0.5;
-    /** The lease is renewed in this part of its duration. */
+    /** Number of lease renewals per lease duration. */
     private static final int RENEWALS_PER_DURATION = 4;
     private static final double RENEWAL_JITTER = 0.04;
-    /** Leases due within this time are renewed together: each costs less, since no thread sleeps in between. */
+    /** Lease renewals due within this window are batched, which saves thread wake-ups. */
     private static final long RENEWALS_TOGETHER_MILLIS = 50;
     private static final double STATUS_JITTER = 0.1;
 
@@ -44,21 +44,21 @@ final class Kubelet {
     final KubeletContext context;
     private final Map<String, PodWorker> pods = new HashMap<>();
     private String uid = "";
-    /** The lease as the API has it, or empty. */
+    /** The Lease as last returned by the API server, or empty. */
     private byte[] lease = {};
     private boolean leaseKnown;
     private Instant renewed = Instant.EPOCH;
-    /** When it was last tried to write the lease. */
+    /** Time of the last attempt to write the lease. */
     private Instant tried = Instant.EPOCH;
-    /** The resource version at which the API last said something else of the node than its kubelet does. */
+    /** The last resource version at which the Node's status differed from the kubelet's. */
     private long differedAt;
     /** The resource version of the last status written. */
     private long reportedAt;
-    /** The node counts as lost, whatever the API is known to say of it. */
+    /** Whether the node is presumed to be marked NotReady, even if no watch has reported that. */
     private boolean lost;
-    /** A status is being written. */
+    /** Whether a status update is in flight. */
     private boolean reporting;
-    /** The one being written puts something right. */
+    /** Whether the in-flight status update corrects a difference. */
     private boolean correcting;
     private TimingWheel.@Nullable Timer nextReport;
     private TimingWheel.@Nullable Timer nextRenewal;
@@ -143,7 +143,7 @@ final class Kubelet {
             context.api().nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
             reportLater();
         } else if (registered.reported() && !isWrong() && hostAddresses.equals(Addresses.ofNode(index, own))) {
-            // Some time in the interval, which spreads the reports of many nodes.
+            // A random delay within the interval spreads the status updates of many nodes.
             reportAfter((long) (context.profile().statusIntervalMillis() * context.random().nextDouble()));
         } else {
             report();
@@ -194,7 +194,7 @@ final class Kubelet {
         }
     }
 
-    /** A watch may show late what has been put right since. */
+    /** Handles a differing Node status. Stale watch events about a status that was already corrected are ignored. */
     private void statusDiffers(long version) {
         differedAt = Math.max(differedAt, version);
         if (!uid.isEmpty() && isWrong()) {
@@ -204,7 +204,10 @@ final class Kubelet {
 
     private boolean isWrong() { return lost || differedAt > reportedAt; }
 
-    /** Whether the API has the node as its kubelet reports it. Until then pods are marked as not ready again and again. */
+    /**
+     * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
+     * pods as not ready.
+     */
     boolean isReported() {
         return !isWrong() && !reporting;
     }
@@ -238,26 +241,27 @@ final class Kubelet {
         if (isSuccess(written.code())) {
             boolean first = !leaseKnown;
             Instant now = context.clock().instant();
-            // Not if only the answer took so long: a status of every node would keep a slow server slow.
+            // A slow response does not count as expiry: status updates from all nodes would keep a slow server
+            // overloaded.
             boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(tried);
             long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
             boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
             renewed = now;
             lease = written.lease();
             leaseKnown = true;
-            // At the start and after an outage all nodes renew at once. An interval of any length spreads them again.
+            // At startup and after an outage all nodes renew at once. A random interval spreads them out again.
             long next = first || late
                     ? (long) (interval * context.random().nextDouble())
                     : context.jittered(interval, RENEWAL_JITTER);
             renewAfter(next);
             pods.values().forEach(pod -> pod.guard(PodWorker::review));
             if (hadEnded) {
-                lost = true; // the watch that would say so may come back last
+                lost = true; // the node watch that would report NotReady may be the last to reconnect
                 report();
             }
         } else if (written.code() == 409) {
             context.api().readLease(index, name);
-            reportedAt = 0; // the API may have gone back to a backup
+            reportedAt = 0; // the store may have been restored from a backup
             if (isWrong()) {
                 report();
             }
@@ -286,12 +290,12 @@ final class Kubelet {
         }
     }
 
-    /** The addresses of the machine, which pods on the host's network share. */
+    /** Returns the node's IP addresses, which host-network pods share. */
     List<String> hostAddresses() {
         return hostAddresses;
     }
 
-    /** Whether another pod has one of the ports. */
+    /** Whether another pod on this node uses one of the host ports. */
     boolean hasTaken(PodWorker worker, List<HostPort> ports) {
         Set<HostPort> taken = new HashSet<>();
         pods.values().stream().filter(other -> other != worker)
@@ -299,7 +303,7 @@ final class Kubelet {
         return ports.stream().flatMap(port -> port.conflicts().stream()).anyMatch(taken::contains);
     }
 
-    /** Why the node cannot give a pod of its own the resources of a spec, or empty. */
+    /** Returns why the node cannot satisfy the spec's resource requests for one of its pods, or empty if it can. */
     String lacks(PodWorker worker, PodSpec spec) {
         for (String resource : List.of("cpu", "memory")) {
             long capacity = resource.equals("cpu") ? context.profile().milliCpu() : context.profile().memoryBytes();

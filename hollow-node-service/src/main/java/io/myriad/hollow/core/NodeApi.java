@@ -6,55 +6,58 @@ import java.util.function.ToIntFunction;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What kubelets write to the API, and the watch that feeds them. No call waits: answers come as {@link NodeInput}, except
- * that nobody waits for events.
+ * The API requests and watches of the simulated kubelets. No method blocks: responses arrive as {@link NodeInput},
+ * except for Events, which are fire-and-forget.
  */
 public interface NodeApi {
     /**
-     * Creates the Node, or reads it if it exists and adds {@linkplain NodeObjects#missing what it lacks};
-     * {@link NodeInput.Registered} follows.
+     * Creates the Node or, if it exists, reads it and adds
+     * {@linkplain NodeObjects#missing the missing label and taint}. Responds with {@link NodeInput.Registered}.
      */
     void register(int node, String name, ObjectNode body);
 
     /**
-     * Follows the conditions of all nodes; {@link NodeInput.StatusDiffers} follow.
+     * Watches the conditions of all nodes and reports differences as {@link NodeInput.StatusDiffers}.
      *
-     * @param numbers the number of the node with a name, or -1 for one that is none of these
+     * @param numbers maps a node name to its index, or to -1 if this process does not simulate the node
      */
     void watchNodes(ToIntFunction<String> numbers);
 
-    /** Patches the Node's status; {@link NodeInput.StatusWritten} follows. */
+    /** Patches the Node's status. Responds with {@link NodeInput.StatusWritten}. */
     void patchNode(int node, String name, ObjectNode patch);
 
-    /** Creates the node's lease from JSON; {@link NodeInput.LeaseWritten} follows. */
+    /** Creates the node's Lease from JSON. Responds with {@link NodeInput.LeaseWritten}. */
     void createLease(int node, byte[] lease);
 
-    /** Replaces the node's lease by a protobuf message; {@link NodeInput.LeaseWritten} follows. */
+    /** Updates the node's Lease from protobuf. Responds with {@link NodeInput.LeaseWritten}. */
     void renewLease(int node, String name, byte[] lease);
 
-    /** Reads the node's lease; {@link NodeInput.LeaseWritten} follows. */
+    /** Gets the node's Lease. Responds with {@link NodeInput.LeaseWritten}. */
     void readLease(int node, String name);
 
-    /** Follows the pods of a node; {@link NodeInput.PodSeen} follow, and one {@link NodeInput.PodsListed}. */
+    /**
+     * Watches the pods of a node. Reports changes as {@link NodeInput.PodSeen}, and the end of the initial list as
+     * {@link NodeInput.PodsListed}.
+     */
     void watchPods(int node, String name);
 
-    /** Patches a pod's status; one {@link NodeInput.PodWritten} follows, whatever happens. */
+    /** Patches a pod's status. Always responds with exactly one {@link NodeInput.PodWritten}. */
     void patchPod(int node, PodView pod, ObjectNode patch);
 
-    /** Removes a pod whose containers are gone; one {@link NodeInput.PodWritten} follows, whatever happens. */
+    /** Deletes a pod whose containers have stopped. Always responds with exactly one {@link NodeInput.PodWritten}. */
     void deletePod(int node, PodView pod);
 
     /**
      * Records an event about a pod.
      *
-     * @param field of the pod, such as {@code spec.containers{web}}, or empty for the pod as a whole
+     * @param field the field path, such as {@code spec.containers{web}}, or empty for the whole pod
      */
     void podEvent(String node, PodView pod, String field, EventType type, String reason, String message);
 
-    /** Looks for an object that pods refer to; {@link NodeInput.ObjectRead} follows. */
+    /** Gets an object that pods reference. Responds with {@link NodeInput.ObjectRead}. */
     void readObject(int node, ObjectName object);
 
-    /** Runs the commands of a pod on another thread; {@link NodeInput.CommandsRun} follows unless they are cancelled. */
+    /** Runs a pod's commands on another thread. Responds with {@link NodeInput.CommandsRun} unless cancelled. */
     Future<?> runCommands(int node, String namespace, PodCommands commands);
 
     /** Records an event about a node. */

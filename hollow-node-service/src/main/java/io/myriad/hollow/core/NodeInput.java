@@ -6,24 +6,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What kubelets are told. Codes are HTTP's, 0 when no answer came. */
+/**
+ * A message to a simulated kubelet: a response or a watch event. Codes are HTTP status codes, or 0 if there was no
+ * response.
+ */
 public sealed interface NodeInput {
-    /** The number of the node it is for. */
+    /** Returns the index of the target node. */
     int node();
 
-    /** A pod of the node is as {@code now}, or gone. */
+    /** A pod on the node was added, updated or, if {@code now} is null, deleted. */
     record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements NodeInput {}
 
-    /** All pods that the node had when their watch began have been seen. */
+    /** The initial list of the node's pods has been delivered. */
     record PodsListed(int node) implements NodeInput {}
 
     /**
-     * The Node exists, or not.
+     * The result of registering a Node.
      *
-     * @param created whether it did not exist before
-     * @param reported whether its status is what its kubelet reports
-     * @param podRanges its pods' ranges separated by commas, empty when it has none
-     * @param lease its lease as the API has it, a protobuf message; empty when there is none or it is unknown
+     * @param created whether the Node was newly created
+     * @param reported whether its status already equals the kubelet's
+     * @param podRanges its pod CIDRs, separated by commas; empty if it has none
+     * @param lease its current Lease as protobuf; empty if missing or unknown
      */
     record Registered(int node, int code, boolean created, boolean reported, String uid, String podRanges,
             byte[] lease)
@@ -31,31 +34,31 @@ public sealed interface NodeInput {
                 NodeInput {}
 
     /**
-     * The Node's conditions are not those that its kubelet reports: somebody else has written them.
+     * Another client has changed the Node's conditions, so they differ from the kubelet's.
      *
-     * @param version the Node's resource version with them
+     * @param version the Node's resource version with those conditions
      */
     record StatusDiffers(int node, long version) implements NodeInput {}
 
     /**
-     * The Node's status was written, or not.
+     * The result of a Node status update.
      *
-     * @param version the Node's resource version with it, 0 when it was not written
+     * @param version the Node's new resource version, or 0 on failure
      */
     record StatusWritten(int node, int code, long version) implements NodeInput {}
 
     /**
-     * The lease was written or read, or not.
+     * The result of writing or reading the node's Lease.
      *
-     * @param lease the lease as the API has it, a protobuf message; empty when it was not written
+     * @param lease the current Lease as protobuf; empty on failure
      */
     record LeaseWritten(int node, int code, byte[] lease) implements NodeInput {}
 
     /**
-     * An object that pods refer to was read, or not.
+     * The result of reading an object that pods reference.
      *
-     * @param keys those of its data
-     * @param exclusiveVolume the volume of a claim, if only one node can use it at a time; else empty
+     * @param keys the keys of its data
+     * @param exclusiveVolume a claim's volume if it can be attached to only one node at a time, otherwise empty
      */
     record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume)
             implements
@@ -63,14 +66,14 @@ public sealed interface NodeInput {
         private static final String PROVISIONER = "simulated.myriad.io";
         private static final Set<String> SHARED_MODES = Set.of("ReadWriteMany", "ReadOnlyMany");
 
-        /** Keeps only what kubelets need of an object, and so no value of a Secret. */
+        /** Extracts only the fields that kubelets need. In particular, no Secret value is retained. */
         public static ObjectRead of(int node, ObjectName object, int code, JsonNode tree) {
             Set<String> keys = new HashSet<>(tree.path("data").propertyNames());
             keys.addAll(tree.path("binaryData").propertyNames());
             return new ObjectRead(node, object, code, Set.copyOf(keys), exclusiveVolume(tree));
         }
 
-        /** Other volumes than simulated ones may be of a type that is never attached, such as NFS or a host path. */
+        /** Only simulated volumes count: others may be of a type that is never attached, such as NFS or hostPath. */
         private static String exclusiveVolume(JsonNode claim) {
             JsonNode spec = claim.path("spec");
             boolean simulated = claim.path("metadata").path("annotations")
@@ -81,13 +84,13 @@ public sealed interface NodeInput {
     }
 
     /**
-     * The commands with a {@linkplain PodCommands#key key} were run, or not.
+     * The result of running the commands with a {@linkplain PodCommands#key key}.
      *
-     * @param ends null after an unexpected error
+     * @param ends their outcomes, or null after an unexpected error
      * @param problem that error, or empty
      */
     record CommandsRun(int node, String key, @Nullable CommandEnds ends, String problem) implements NodeInput {}
 
-    /** A pod's status was written, or the pod deleted, or not. */
+    /** The result of a pod status update or a pod deletion. */
     record PodWritten(int node, String uid, int code) implements NodeInput {}
 }

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
 public final class NodeLoop {
     private static final Logger log = LoggerFactory.getLogger(NodeLoop.class);
 
-    /** Capacity of the queue; producers block when it is full. */
+    /** Capacity of the mailbox; producers block when it is full. */
     private static final int MAILBOX_MAX = 65_536;
-    /** Writes of pods in flight; other pods wait. */
+    /** Maximum number of in-flight pod writes; further ones are queued. */
     public static final int POD_CALLS_MAX = 128;
     private static final int INPUTS_PER_STEP = 4_096;
-    /** Nodes that begin to register in one step, so that the first of many do not wait for the last. */
+    /** Maximum number of nodes that start registering per step, so that the first nodes do not wait for the last. */
     private static final int STARTS_PER_STEP = 256;
 
     private final ArrayBlockingQueue<NodeInput> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
@@ -39,9 +39,9 @@ public final class NodeLoop {
     private volatile boolean failed;
 
     /**
-     * Prepares nodes 0 to {@code nodes} - 1.
+     * Creates the kubelets for nodes 0 to {@code nodes} - 1.
      *
-     * @param nowMillis the steady clock that {@link #step} is given
+     * @param nowMillis the current time on the monotonic clock that is passed to {@link #step}
      * @param nodes at most {@link NodeProfile#nodesMax}
      */
     public NodeLoop(NodeProfile profile, int nodes, NodeApi api, InstantSource clock, RandomGenerator random,
@@ -58,18 +58,18 @@ public final class NodeLoop {
         }
     }
 
-    /** Tells a kubelet something. Waits while the mailbox is full; thread-safe. */
+    /** Enqueues a message for a kubelet. Blocks while the mailbox is full. Thread-safe. */
     public void submit(NodeInput input) {
         try {
             while (!failed && !mailbox.offer(input, 1, TimeUnit.SECONDS)) {
-                // Producers are threads of the API client, and must not wait for a loop that has ended.
+                // Producers are API client threads, which must not block on a loop that has failed.
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Works until the thread is interrupted, or until an error outside of any kubelet makes the loop not live. */
+    /** Runs until the thread is interrupted, or until an error outside any kubelet fails the liveness check. */
     public void run(LongSupplier millis) {
         try {
             work(millis);
@@ -79,7 +79,7 @@ public final class NodeLoop {
         }
     }
 
-    /** False if the loop has ended with an error. Any thread. */
+    /** Returns false if the loop has stopped with an error. Thread-safe. */
     public boolean isLive() { return !failed; }
 
     private void work(LongSupplier millis) {
@@ -98,10 +98,10 @@ public final class NodeLoop {
     }
 
     /**
-     * Takes in what has come and does what is due.
+     * Processes queued messages and fires due timers.
      *
-     * @param nowMillis a steady clock
-     * @return whether there is more to do at once
+     * @param nowMillis the current time on a monotonic clock
+     * @return whether more work is ready
      */
     public boolean step(long nowMillis) {
         wheel.advance(nowMillis);
@@ -138,27 +138,27 @@ public final class NodeLoop {
         kubelet.recover();
     }
 
-    /** How many nodes have been registered and have a lease. Any thread. */
+    /** Returns the number of nodes that are registered and hold a lease. Thread-safe. */
     public int readyNodes() {
         return readyNodes;
     }
 
-    /** How many pods are on the nodes. Any thread. */
+    /** Returns the number of pods on the nodes. Thread-safe. */
     public int pods() {
         return pods;
     }
 
-    /** How many writes of pods are in flight. Any thread. */
+    /** Returns the number of in-flight pod writes. Thread-safe. */
     public int podCalls() {
         return podWrites.calls();
     }
 
-    /** How many pods have something to write and wait for their turn. Any thread. */
+    /** Returns the number of pods with a queued write. Thread-safe. */
     public int podsWaiting() {
         return podWrites.length();
     }
 
-    /** How many nodes there are to be. */
+    /** Returns the configured number of nodes. */
     public int nodes() {
         return kubelets.length;
     }

@@ -18,21 +18,21 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
 
-/** The objects that a kubelet writes about itself: its Node, its status, its Lease. */
+/** Builds a kubelet's Node, node status and Lease. */
 public final class NodeObjects {
-    /** The label by which simulated nodes are told from real ones, and the key of their taint. */
+    /** The label that distinguishes simulated nodes from real ones; also the key of their taint. */
     private static final String SIMULATED = "myriad.io/simulated";
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
-    /** Tells the API server that it must not connect to the addresses of the node or of its pods. */
+    /** The container runtime version. It tells the API server not to connect to the IPs of the node or its pods. */
     private static final String RUNTIME = "hollow://0.1.0";
     private static final long EPHEMERAL_BYTES = 100L << 30;
-    /** What a healthy node says, as type, reason and message of conditions. */
+    /** Type, reason and message of each condition of a healthy node. */
     private static final String[][] CONDITIONS = {
             {"MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"},
             {"DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"},
             {"PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"},
             {"Ready", "KubeletReady", "kubelet is posting ready status"}};
-    /** A node's lease with holes: uid of the node, duration, time. Names are repeated. */
+    /** Format string of a node's Lease. Its arguments are the node's name and UID, the duration and the renew time. */
     private static final String LEASE = """
             {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s","namespace":"kube-node-lease",\
             "ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"%1$s","uid":"%2$s"}]},\
@@ -43,7 +43,7 @@ public final class NodeObjects {
 
     private NodeObjects() {}
 
-    /** The Node as a kubelet registers it. */
+    /** Builds the Node that a kubelet registers. */
     static ObjectNode node(NodeProfile profile, String name, int index, Instant now) {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
         ObjectNode metadata = node.putObject("metadata").put("name", name);
@@ -79,8 +79,8 @@ public final class NodeObjects {
     }
 
     /**
-     * What an existing Node lacks of the label and the taint of a new one, as a strategic merge patch; empty if nothing.
-     * What others have changed or added stays.
+     * Returns a strategic merge patch that adds the simulated-node label and taint to an existing Node; empty if it has
+     * them. Changes by other clients are preserved.
      */
     public static ObjectNode missing(JsonNode existing, JsonNode registered) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -100,7 +100,7 @@ public final class NodeObjects {
         addresses.addObject().put("type", "Hostname").put("address", name);
     }
 
-    /** Where the node's kubelet answers. Its other addresses are simulated, nobody can connect to them. */
+    /** Adds the address and port of the kubelet API. The node's other addresses are simulated and unreachable. */
     private static void kubelet(NodeProfile profile, ArrayNode addresses, ObjectNode status) {
         if (!profile.kubeletHost().isEmpty()) {
             addresses.addObject().put("type", "InternalDNS").put("address", profile.kubeletHost());
@@ -113,9 +113,9 @@ public final class NodeObjects {
     }
 
     /**
-     * The status of a healthy node, as a strategic merge patch.
+     * Returns the status of a healthy node as a strategic merge patch.
      *
-     * @param turned whether the conditions hold anew, so that their times of transition are written too
+     * @param turned whether the conditions have changed, so that {@code lastTransitionTime} is set too
      */
     static ObjectNode heartbeat(NodeProfile profile, String name, List<String> hostAddresses, boolean turned,
             Instant now) {
@@ -146,7 +146,7 @@ public final class NodeObjects {
         }
     }
 
-    /** Whether an existing Node's status is as {@link #heartbeat} reports that of the registered one, but for times. */
+    /** Whether an existing Node's status equals the {@link #heartbeat} of the registered Node, ignoring timestamps. */
     public static boolean isAsReported(JsonNode existing, JsonNode registered) {
         for (String field : new String[]{"addresses", "daemonEndpoints"}) {
             if (!existing.path("status").path(field).equals(registered.path("status").path(field))) {
@@ -156,7 +156,7 @@ public final class NodeObjects {
         return hasReportedConditions(ObjectView.of(existing));
     }
 
-    /** Whether a Node's conditions are as {@link #heartbeat} reports them. */
+    /** Whether a Node's conditions equal those that {@link #heartbeat} reports. */
     public static boolean hasReportedConditions(ObjectBytes node) {
         return hasReportedConditions(node.view(NODE));
     }
@@ -178,13 +178,16 @@ public final class NodeObjects {
         return condition.equals("Ready") ? "True" : "False";
     }
 
-    /** The node's lease when it is new, as JSON. */
+    /** Builds a new Lease for the node, as JSON. */
     static byte[] lease(NodeProfile profile, String name, String nodeUid, Instant now) {
         return LEASE.formatted(name, nodeUid, profile.leaseDurationSeconds(), Timestamps.formatMicro(now))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The lease with a new time and all else as the API has it: what a kubelet sends, and what costs the API least. */
+    /**
+     * Returns the Lease with only {@code renewTime} changed. A kubelet sends the same, and it is the cheapest update
+     * for the API server.
+     */
     static byte[] renewed(byte[] lease, Instant now) {
         return RENEWAL.with(lease, now);
     }

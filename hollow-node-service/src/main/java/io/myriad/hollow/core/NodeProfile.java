@@ -5,28 +5,28 @@ import java.util.List;
 import io.myriad.api.value.Cidr;
 
 /**
- * What all simulated nodes have in common.
+ * The configuration shared by all simulated nodes.
  *
- * @param namePrefix names are this and a number from 0
- * @param milliCpu thousandths of a core of each node
- * @param memoryBytes memory of each node
- * @param pods how many pods each node takes
- * @param leaseDurationSeconds how long a node counts as alive without renewing; it renews in a quarter of this
- * @param statusIntervalMillis how often the status is reported when nothing has changed
+ * @param namePrefix the prefix of node names, followed by an index from 0
+ * @param milliCpu the CPU capacity of a node in millicores
+ * @param memoryBytes the memory capacity of a node
+ * @param pods the pod capacity of a node
+ * @param leaseDurationSeconds the duration of the node lease, which is renewed every quarter of it
+ * @param statusIntervalMillis the interval at which an unchanged node status is reported
  * @param podStartMillis how long a pod takes to start
- * @param podStopMillis how long a pod takes to end, if its grace period is not shorter
- * @param tainted whether only pods that tolerate simulated nodes are scheduled there
- * @param kubeletHost where the API server finds the kubelets' API, which all nodes share; empty for nowhere
- * @param kubeletPort its port
- * @param clusterRanges from which new nodes take the ranges of their pods, one for each IP family; or none
+ * @param podStopMillis how long a pod takes to stop, unless its grace period is shorter
+ * @param tainted whether nodes register with the simulated-node taint
+ * @param kubeletHost the host of the kubelet API that all nodes share, or empty if there is none
+ * @param kubeletPort the port of the kubelet API
+ * @param clusterRanges the cluster CIDRs from which new nodes take their pod CIDRs, one per IP family; may be empty
  */
 public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, int pods, int leaseDurationSeconds,
         long statusIntervalMillis, long podStartMillis, long podStopMillis, boolean tainted,
         String kubeletHost, int kubeletPort, List<Cidr> clusterRanges) {
-    /** The Kubernetes version that the nodes claim. */
+    /** The kubelet version that the nodes report. */
     static final String KUBELET_VERSION = "v1.37.2";
 
-    /** The number of the node with a name among so many, or -1 if it is none of them. */
+    /** Returns the index of the named node, or -1 if it is not one of the first {@code nodes} simulated nodes. */
     int number(String name, int nodes) {
         if (!name.startsWith(namePrefix)) {
             return -1;
@@ -39,12 +39,12 @@ public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, in
         }
     }
 
-    /** How many nodes there can be: each pod has an address of its own. */
+    /** Returns the maximum number of nodes for which every pod can get a unique IP. */
     public int nodesMax() {
         return Addresses.nodesMax(clusterRanges, pods);
     }
 
-    /** The ranges with which a node registers. */
+    /** Returns the pod CIDRs with which a node registers. */
     List<Cidr> podRanges(int index) {
         return Addresses.podRanges(clusterRanges, index, pods);
     }

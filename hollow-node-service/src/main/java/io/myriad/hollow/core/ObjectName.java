@@ -1,11 +1,11 @@
 package io.myriad.hollow.core;
 
-/** The name of an object that pods refer to. The namespace is empty for kinds that have none. */
+/** Identifies an object that pods reference. The namespace is empty for cluster-scoped kinds. */
 public record ObjectName(Kind kind, String namespace, String name) {
-    /** More than any kind allows. */
+    /** Longer than the valid names of any kind. */
     private static final int LENGTH_MAX = 1_024;
 
-    /** Kinds that pods refer to. */
+    /** The kinds that pods can reference. */
     public enum Kind {
         CONFIG_MAP("ConfigMap", "configmap"),
         SECRET("Secret", "secret"),
@@ -13,7 +13,7 @@ public record ObjectName(Kind kind, String namespace, String name) {
         TRUST_BUNDLE("ClusterTrustBundle", "clustertrustbundle.certificates.k8s.io");
 
         final String text;
-        /** As a kubelet's messages name it. */
+        /** The resource name in kubelet messages. */
         final String resource;
 
         Kind(String text, String resource) {
@@ -22,7 +22,7 @@ public record ObjectName(Kind kind, String namespace, String name) {
         }
     }
 
-    /** Whether an object can have this name. Pods may refer to others, which would change the path of a request. */
+    /** Whether the name is safe as a URL path segment. Pods can reference names that would alter the request path. */
     public static boolean isPossible(String name) {
         return !name.isEmpty() && name.length() <= LENGTH_MAX && !name.equals(".") && !name.equals("..")
                 && name.chars().allMatch(c -> c > ' ' && c != '/' && c != '%');

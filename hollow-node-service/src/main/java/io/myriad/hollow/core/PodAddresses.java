@@ -7,11 +7,11 @@ import java.util.List;
 import io.myriad.api.value.Cidr;
 
 /**
- * The addresses of one node's pods. A pod has the same offset in each of the node's ranges, so its first address determines
- * the other. The first offset is the bridge's and the last one the broadcast's.
+ * Allocates the pod IPs of one node. A pod has the same offset in each of the node's pod CIDRs, so its primary IP
+ * determines the secondary one. The first offset is reserved for the bridge and the last for broadcast.
  */
 final class PodAddresses {
-    /** Only so much of a larger range is used. */
+    /** Limits the usable part of a large pod CIDR. */
     private static final int OFFSET_BITS_MAX = 16;
 
     private final List<Cidr> ranges;
@@ -19,14 +19,16 @@ final class PodAddresses {
     private final BitSet used = new BitSet();
     private int next = 2;
 
-    /** @param ranges one for each IP family, the primary one first */
+    /** @param ranges the pod CIDRs, one per IP family, primary family first */
     PodAddresses(List<Cidr> ranges) {
         this.ranges = ranges;
         this.size = 1 << ranges.stream().mapToInt(range -> range.bits() - range.prefix()).reduce(OFFSET_BITS_MAX,
                 Math::min);
     }
 
-    /** A free address; the one used longest ago, so that a late reader of an old one meets nobody. Empty when full. */
+    /**
+     * Allocates an IP round-robin, so that a released IP is reused as late as possible. Returns empty if none is free.
+     */
     String take() {
         for (int i = 0; i < size - 3; i++) {
             int candidate = next;
@@ -39,7 +41,7 @@ final class PodAddresses {
         return "";
     }
 
-    /** All addresses of the pod that has this one; none if it is empty. */
+    /** Returns all IPs of the pod with the given primary IP, or none if that is empty. */
     List<String> withOtherFamily(String address) {
         int offset = ranges.size() == 1 ? -1 : offset(address);
         if (offset >= 0) {
@@ -48,7 +50,7 @@ final class PodAddresses {
         return address.isEmpty() ? List.of() : List.of(address);
     }
 
-    /** A pod has this address already. */
+    /** Marks the IP of an existing pod as allocated. */
     void reserve(String address) {
         int offset = offset(address);
         if (offset >= 0) {
@@ -67,7 +69,7 @@ final class PodAddresses {
         return range.part(offset, range.bits()).address();
     }
 
-    /** -1 for an address that is not one of those given out here. */
+    /** Returns the offset of an IP in the primary pod CIDR, or -1 if it is outside the allocatable range. */
     private int offset(String address) {
         if (address.isEmpty()) {
             return -1;

@@ -1,6 +1,6 @@
 package io.myriad.hollow.core;
 
-/** The resources that the containers of a pod have on their node, and the resize that waits for more. */
+/** The resources allocated to a pod's containers on their node, and any deferred in-place resize. */
 final class PodAllocation {
     private PodSpec spec;
     private String problem = "";
@@ -10,27 +10,27 @@ final class PodAllocation {
         this.spec = spec;
     }
 
-    /** The spec whose resources the containers have: the pod's, unless a resize waits. */
+    /** Returns the spec with the allocated resources: the pod's current spec, unless a resize is deferred. */
     PodSpec spec() {
         return spec;
     }
 
-    /** Why the pod cannot have the resources that it wants, or empty. */
+    /** Returns why the resize is deferred, or empty. */
     String problem() {
         return problem;
     }
 
-    /** Whether a resize has waited and no longer does; the API may still say that it waits. */
+    /** Whether a deferred resize has completed. The API may still show the condition PodResizePending. */
     boolean hasCaughtUp() {
         return wasDeferred && problem.isEmpty();
     }
 
-    /** Takes a spec without asking whether the node has room. */
+    /** Allocates a spec without checking the node's capacity. */
     void accept(PodSpec wanted) {
         spec = wanted;
     }
 
-    /** Gives the containers the resources that the pod wants now, if the node has them. Returns whether anything changed. */
+    /** Allocates the pod's desired resources if they fit on the node. Returns whether anything changed. */
     boolean resize(PodWorker worker) {
         PodView pod = worker.pod();
         PodEvents events = worker.kubelet().events;

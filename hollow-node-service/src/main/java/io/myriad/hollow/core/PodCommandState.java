@@ -2,11 +2,11 @@ package io.myriad.hollow.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a kubelet knows of the commands of one pod. Used by the thread of {@link NodeLoop}. */
+/** Tracks the evaluation of one pod's commands. Confined to the {@link NodeLoop} thread. */
 final class PodCommandState {
     private final PodWorker worker;
     private @Nullable CommandEnds ends;
-    /** The key of the commands whose result is awaited, or empty. */
+    /** The key of the commands whose result is pending, or empty. */
     private String awaited = "";
 
     PodCommandState(PodWorker worker) {
@@ -15,7 +15,10 @@ final class PodCommandState {
 
     boolean isPending() { return !awaited.isEmpty(); }
 
-    /** The pod with what its commands do. They are requested when they first matter, and never hold the pod back. */
+    /**
+     * Returns the pod with the outcomes of its commands applied. They are evaluated lazily and never delay the pod's
+     * start.
+     */
     PodView complete(PodView pod) {
         PodCommands commands = pod.commands();
         if (commands == null || pod.spec().behavior().overridesCommands()) {

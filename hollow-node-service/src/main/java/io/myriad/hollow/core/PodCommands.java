@@ -27,19 +27,21 @@ import io.myriad.hollow.shell.PodFields;
 import io.myriad.hollow.shell.VariableReferences;
 
 /**
- * The commands of a pod's containers, with all that decides how they end. Reading them from a pod runs nothing.
+ * The commands of a pod's containers, with all inputs that determine their outcome. Creating an instance runs nothing.
  *
- * @param key equal for pods of one namespace whose commands end alike
- * @param containers the relevant fields of the containers as JSON, which is small to keep for every pod
- * @param fields the values that variables take from the pod's metadata, by field path
+ * @param key the cache key, equal for pods of one namespace whose commands have the same inputs
+ * @param containers the relevant container fields as JSON, which is compact enough to keep for every pod
+ * @param fields the downward API values of environment variables, by field path
  */
 public record PodCommands(String key, String containers, SortedMap<String, String> fields) {
-    /** The work after which a pod's remaining containers are not run. */
+    /** The work budget of a pod. Once it is spent, the commands of the remaining containers are not run. */
     private static final long POD_WORK_MAX = 2 * CommandRun.WORK_MAX;
     /** The exit code of a container whose process cannot be started. */
     private static final int START_ERROR = 128;
 
-    /** The commands of a pod without the values of its metadata; null if no container has one that may end. */
+    /**
+     * Returns a pod's commands without downward API values, or null if no container has a command that may terminate.
+     */
     static @Nullable PodCommands of(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         boolean restarts = RestartPolicy.of(spec.path("restartPolicy").asString("")) == RestartPolicy.ALWAYS;
@@ -56,7 +58,8 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
             ContainerContent.mounts(container).forEach(kept.putArray("mounts")::add);
             kept.putArray("env").addAll(container.path("env").values());
             for (JsonNode variable : container.path("env")) {
-                // Pods that restart ignore their metadata, so that ten thousand replicas run their command once.
+                // With restartPolicy Always the metadata is ignored, so that all replicas share one run of their
+                // command.
                 if (!restarts && fieldPath(variable).startsWith("metadata.")) {
                     fields.put(fieldPath(variable), "");
                 }
@@ -69,7 +72,10 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
         return new PodCommands(Digest.of(pod.path("metadata").path("namespace").asString("") + text), text, fields);
     }
 
-    /** Most containers run what their image says. Others wait for what somebody types. */
+    /**
+     * Whether a container has a command to evaluate. Most run their image's entrypoint, and interactive ones wait for
+     * input.
+     */
     private static boolean mayEnd(JsonNode container) {
         return (container.has("command") || container.has("args")) && !container.path("stdin").asBoolean(false)
                 && !container.path("tty").asBoolean(false);
@@ -79,7 +85,7 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
         return variable.path("valueFrom").path("fieldRef").path("fieldPath").asString("");
     }
 
-    /** The same commands with the values of a pod's metadata. */
+    /** Returns a copy with the downward API values from the pod's metadata. */
     PodCommands withMetadata(JsonNode pod) {
         SortedMap<String, String> values = new TreeMap<>();
         ArrayNode identity = JsonNodeFactory.instance.arrayNode().add(key);
@@ -92,7 +98,7 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
     }
 
     /**
-     * Runs the commands in simulated time. This may take a moment, and belongs on the {@link ProgramExecutor}.
+     * Runs the commands in simulated time. This can be slow, so call it on the {@link ProgramExecutor}.
      *
      * @param checkpoint see {@link Budget}
      */
@@ -124,12 +130,12 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
         return list.valueStream().map(JsonNode::asString).toList();
     }
 
-    /** The variables that the pod itself has; the rest would have to be read from the API. */
+    /** The environment variables that can be resolved from the pod alone, without API requests. */
     private static final class Variables implements ContainerContent {
         private final boolean envFrom;
         private final List<String> mounts;
         private final Map<String, String> environment = new LinkedHashMap<>(IMAGE_VARIABLES);
-        /** Variables with values that are not in the pod, or that would make an end of its own for each pod. */
+        /** Variables whose values are not in the pod, or would give each pod a different outcome. */
         private final Set<String> elsewhere = new HashSet<>(Set.of(HOSTNAME));
 
         Variables(JsonNode container, Map<String, String> fields, Budget budget) {

@@ -11,16 +11,16 @@ import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
 
 /**
- * The containers of a pod on a simulated kubelet, from their start to their end.
+ * The state machine of a simulated pod's containers, from creation to termination.
  *
  * <pre>
  *   CREATING --start delay--> RUNNING --run time over--> ENDED
- *      |                       |   ^  \--to restart--> CRASHED --pause--> RUNNING
- *      +--fails as asked--> HELD --+
+ *      |                       |   ^  \--to restart--> CRASHED --backoff--> RUNNING
+ *      +--cannot start---> HELD ---+
  * </pre>
  */
 final class PodContainers {
-    /** What they do together. */
+    /** The combined state of the pod's containers. */
     enum State {
         CREATING, HELD, RUNNING, CRASHED, ENDED
     }
@@ -28,28 +28,31 @@ final class PodContainers {
     private static final String CONTAINERS = "containers";
     private static final ContainerState CREATING = new ContainerState.Waiting("ContainerCreating");
     private static final ContainerState INITIALIZING = new ContainerState.Waiting(PodStatuses.INITIALIZING);
-    /** After so long a kubelet looks at a pod again whose containers have ended or could not start. */
+    /** The delay after which a kubelet syncs a pod again whose containers have exited or failed to start. */
     private static final long SYNC_MILLIS = 1_000;
-    /** The first pause before containers start again or an image is pulled again; each one is twice as long. */
+    /** The initial backoff for container restarts and image pulls. It doubles after each failure. */
     private static final int BACK_OFF_SECONDS = 10;
     private static final int BACK_OFF_MAX_SECONDS = 300;
 
     private final PodWorker worker;
     private State state = State.CREATING;
     private Instant begun = Instant.EPOCH;
-    /** When they became ready, or not ready, last. */
+    /** Time of the last readiness transition. */
     private Instant turned = Instant.EPOCH;
     private ContainerState containers = CREATING;
     private ContainerState.@Nullable Terminated last;
     private int restarts;
     private int backOffSeconds;
-    /** The first init container fails; it is what {@link #containers} tells of. */
+    /**
+     * Whether the pod is blocked at an init container, in which case {@link #containers} is the state of that
+     * container.
+     */
     private boolean initializing;
-    /** What the pod refers to is being looked for. */
+    /** Whether a lookup of the pod's referenced objects is in flight. */
     private boolean looking;
-    /** What they waited for last, in the kubelet's words. */
+    /** The last message about a missing referenced object. */
     private String missingObject = "";
-    /** Since when each ephemeral container runs. */
+    /** The start time of each ephemeral container. */
     private List<Instant> debugging = List.of();
     private TimingWheel.@Nullable Timer timer;
 
@@ -65,7 +68,7 @@ final class PodContainers {
         return containers instanceof ContainerState.Running running && running.ready();
     }
 
-    /** Whether the pod has an address. */
+    /** Whether the pod has a sandbox, and thus an IP. */
     boolean haveSandbox() {
         return !begun.equals(Instant.EPOCH);
     }
@@ -78,19 +81,19 @@ final class PodContainers {
         return initializing;
     }
 
-    /** All that is known of them now. */
+    /** Returns a snapshot of the containers' state. */
     PodRun.Containers now() {
         return new PodRun.Containers(begun, turned, initializing, containers, last, restarts, debugging);
     }
 
-    /** Whether the pod is ready has changed. */
+    /** Records the time of a readiness transition. */
     void turn() {
         turned = clock();
     }
 
     // ---- starting
 
-    /** They are new on the node. */
+    /** Creates the containers of a pod that is new on the node. */
     void create() {
         turned = worker.accepted();
         containers = creating();
@@ -107,7 +110,7 @@ final class PodContainers {
         return spec().initContainers().isEmpty() ? CREATING : INITIALIZING;
     }
 
-    /** They were started by a process before this one. */
+    /** Adopts running containers that an earlier process started. */
     void adopt(PodView pod) {
         state = State.RUNNING;
         begun = Timestamps.ofSeconds(pod.startedMillis() / 1_000);
@@ -119,7 +122,7 @@ final class PodContainers {
         plan(ran);
     }
 
-    /** They were to be restarted when the process before this one ended. */
+    /** Restarts containers that were waiting for a restart when an earlier process exited. */
     void restartAfter(int before) {
         begun = worker.accepted();
         turned = begun;
@@ -128,7 +131,7 @@ final class PodContainers {
         restart();
     }
 
-    /** Starts them once all is there that the pod refers to. */
+    /** Starts the containers once all referenced objects exist. */
     private void start() {
         if (spec().references().isEmpty()) {
             start(null);
@@ -143,7 +146,7 @@ final class PodContainers {
         }
     }
 
-    /** They start, or fail as the pod's annotations ask. */
+    /** Starts the containers, or fails them as the pod's behavior specifies. */
     private void start(ReferencedObjects.@Nullable Missing missing) {
         if (missing != null && !missing.reference().volume().isEmpty()) {
             hold(creating(), "FailedMount", missing.message());
@@ -216,7 +219,7 @@ final class PodContainers {
         plan(-1);
     }
 
-    /** Starts the containers that the pod's annotations leave alone, if they do not run yet. */
+    /** Starts the containers that the behavior does not apply to, unless they already run. */
     private void startOthers() {
         boolean run = restarts > 0 || containers instanceof ContainerState.Waiting waiting && waiting.alone();
         if (!run) {
@@ -224,7 +227,7 @@ final class PodContainers {
         }
     }
 
-    /** Something is missing that the pod refers to: looks again soon, and tells only what is new. */
+    /** Waits for a missing referenced object: schedules a retry, and reports the problem only if it has changed. */
     private void hold(ContainerState waiting, String reason, String problem) {
         setTimer(SYNC_MILLIS, this::start);
         if (state == State.HELD && problem.equals(missingObject)) {
@@ -241,7 +244,7 @@ final class PodContainers {
         worker.report();
     }
 
-    /** It stays so until the pod gets another image. */
+    /** Holds the pod in InvalidImageName until its image is changed. */
     private void refuseImage(String list, Container refused) {
         state = State.HELD;
         events().imageRefused(pod(), list, refused);
@@ -268,7 +271,7 @@ final class PodContainers {
         setTimer(backOffSeconds * 1_000L, this::start);
     }
 
-    /** Starts the ephemeral containers that have been added. */
+    /** Starts newly added ephemeral containers. */
     void startEphemeral() {
         List<Container> wanted = spec().ephemeralContainers();
         if (wanted.size() > debugging.size()) {
@@ -283,7 +286,7 @@ final class PodContainers {
 
     // ---- changes
 
-    /** The annotations of running containers have changed. */
+    /** Applies a changed behavior to running containers. */
     void behave() {
         if (containers instanceof ContainerState.Running running) {
             long ran = clock().toEpochMilli() - running.started().toEpochMilli();
@@ -292,7 +295,7 @@ final class PodContainers {
         }
     }
 
-    /** Running containers get other images. */
+    /** Restarts running containers after an image change. */
     void replace() {
         events().changed(pod());
         last = ended(ContainerState.STOPPED);
@@ -300,7 +303,7 @@ final class PodContainers {
         run();
     }
 
-    /** What has changed may let containers run that do not. */
+    /** Resets the backoff and retries after a spec change that may let the containers start. */
     void retry() {
         backOffSeconds = 0;
         if (state == State.HELD) {
@@ -312,7 +315,7 @@ final class PodContainers {
 
     // ---- running
 
-    /** Sets the timer for what happens next by itself after a time, in milliseconds since the containers started. */
+    /** Schedules the first timeline step after {@code time}, in milliseconds since the containers started. */
     private void plan(long time) {
         Timeline.Step next = Timeline.next(spec(), time);
         if (next != null && containers instanceof ContainerState.Running running) {
@@ -375,16 +378,16 @@ final class PodContainers {
         if (!restart) {
             finish(ended);
         } else if (last != null && last.finished().plusSeconds(backOffSeconds).isAfter(clock())) {
-            end(ended); // the kubelet counts the pause from the end before this one
+            end(ended); // the kubelet measures the backoff from the previous termination
         } else {
             containers = ended;
             restart();
         }
     }
 
-    // ---- ending and starting again
+    // ---- termination and restart
 
-    /** They have ended by themselves: for ever, or to start again after a pause that gets longer each time. */
+    /** Handles the exit of the containers: they either stay terminated or restart with exponential backoff. */
     private void end(ContainerState.Terminated ended) {
         if (!spec().restartPolicy().restartsAfter(ended.exitCode())) {
             finish(ended);
@@ -436,7 +439,7 @@ final class PodContainers {
         return backOffSeconds == 0 ? BACK_OFF_SECONDS : Math.min(2 * backOffSeconds, BACK_OFF_MAX_SECONDS);
     }
 
-    /** The pod has failed as a whole, whatever they do. */
+    /** Kills the containers because the whole pod has failed. */
     void kill() {
         if (containers instanceof ContainerState.Running) {
             events().stopping(pod());
@@ -456,19 +459,19 @@ final class PodContainers {
         worker.report();
     }
 
-    /** The pod had ended before this process began. */
+    /** Adopts a pod that had terminated before this process started. */
     void haveEnded(int exitCode) {
         close();
         containers = ended(exitCode);
     }
 
-    /** They are told to stop, and do nothing by themselves any more. */
+    /** Begins graceful termination: cancels the timeline and records Killing events. */
     void stop() {
         setTimer(0, null);
         events().stopping(pod());
     }
 
-    /** They have stopped because the pod is being deleted; those that were running exit with the code of the signal. */
+    /** Marks the containers of a deleted pod as stopped. Those that were running get the signal's exit code. */
     void stopped(int exitCode) {
         close();
         turned = clock();
@@ -479,7 +482,7 @@ final class PodContainers {
         }
     }
 
-    /** Nothing happens to them any more. */
+    /** Enters the final state, cancels the timer and unmounts the volumes. */
     void close() {
         state = State.ENDED;
         setTimer(0, null);
@@ -496,7 +499,7 @@ final class PodContainers {
         return new ContainerState.Terminated(exitCode, reason, restarts, started, now);
     }
 
-    // ---- their pod
+    // ---- accessors
 
     private PodView pod() {
         return worker.pod();

@@ -2,16 +2,16 @@ package io.myriad.hollow.core;
 
 import java.util.Locale;
 
-/** The events that a node's kubelet records about its pods, in a kubelet's words. */
+/** Records a node's pod events with the kubelet's reasons and messages. */
 record PodEvents(NodeApi api, String node) {
     private static final String CONTAINERS = "containers";
 
-    /** Of the pod as a whole. */
+    /** Records a Normal event about the whole pod. */
     void normal(PodView pod, String reason, String message) {
         api.podEvent(node, pod, "", EventType.NORMAL, reason, message);
     }
 
-    /** Of the pod as a whole. */
+    /** Records a Warning event about the whole pod. */
     void warning(PodView pod, String reason, String message) {
         api.podEvent(node, pod, "", EventType.WARNING, reason, message);
     }
@@ -20,7 +20,9 @@ record PodEvents(NodeApi api, String node) {
         api.podEvent(node, pod, "spec." + list + "{" + container.name() + "}", type, reason, message);
     }
 
-    /** A container of one of the spec's lists has started. */
+    /**
+     * Records the start of a container. {@code list} is the spec field that holds it, such as {@code initContainers}.
+     */
     void started(PodView pod, String list, Container container) {
         event(pod, list, container, EventType.NORMAL, "Pulled", "Container image \"" + container.image()
                 + "\" already present on machine and can be accessed by the pod");
@@ -41,14 +43,14 @@ record PodEvents(NodeApi api, String node) {
         }
     }
 
-    /** A probe has failed. */
+    /** Records a probe failure. */
     void unhealthy(PodView pod, Probe probe, String address) {
         for (Container one : pod.spec().behaving()) {
             event(pod, CONTAINERS, one, EventType.WARNING, "Unhealthy", probe.failure(address));
         }
     }
 
-    /** Containers are killed because a probe has failed too often. */
+    /** Records that containers are killed because a probe reached its failure threshold. */
     void killed(PodView pod, Probe probe, boolean restart) {
         for (Container one : pod.spec().behaving()) {
             event(pod, CONTAINERS, one, EventType.NORMAL, "Killing", "Container " + one.name() + " failed "
@@ -56,20 +58,20 @@ record PodEvents(NodeApi api, String node) {
         }
     }
 
-    /** The containers could not be made. */
+    /** Records that the containers could not be created. */
     void failed(PodView pod, String problem) {
         for (Container one : pod.spec().containers()) {
             event(pod, CONTAINERS, one, EventType.WARNING, "Failed", "Error: " + problem);
         }
     }
 
-    /** The process of one container could not be started. */
+    /** Records that a container's process could not be started. */
     void startFailed(PodView pod, String container, String problem) {
         api.podEvent(node, pod, "spec.containers{" + container + "}", EventType.WARNING, "Failed",
                 "Error: failed to start container: " + problem);
     }
 
-    /** An image has a name that no image can have. */
+    /** Records an invalid image name. */
     void imageRefused(PodView pod, String list, Container container) {
         event(pod, list, container, EventType.WARNING, "InspectFailed", ImageName.problem(container.image()));
         event(pod, list, container, EventType.WARNING, "Failed", "Error: InvalidImageName");
@@ -96,7 +98,7 @@ record PodEvents(NodeApi api, String node) {
                 "Back-off restarting failed container " + container.name() + " in pod " + podName);
     }
 
-    /** What a container runtime says of an image that no registry has. */
+    /** Returns the container runtime's error for an image that is not found. */
     static String pullError(Container container) {
         String image = container.image();
         return "rpc error: code = NotFound desc = failed to pull and unpack image \"" + image

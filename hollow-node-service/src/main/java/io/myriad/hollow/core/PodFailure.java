@@ -1,6 +1,6 @@
 package io.myriad.hollow.core;
 
-/** Why a pod has failed as a whole, whatever its containers did. */
+/** The reason and message of a pod-level failure, which is independent of the containers' exit codes. */
 record PodFailure(String reason, String message) {
     static final PodFailure DEADLINE_EXCEEDED = new PodFailure("DeadlineExceeded",
             "Pod was active on the node longer than the specified deadline");
@@ -9,7 +9,7 @@ record PodFailure(String reason, String message) {
     static final PodFailure PORTS_TAKEN = new PodFailure("NodePorts",
             "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports");
 
-    /** The simulated kubelet has met an error of its own while it processed the pod. */
+    /** Returns the failure for an internal error of the simulated kubelet. */
     static PodFailure unexpected(String error) {
         return new PodFailure("UnexpectedError", "The simulated kubelet cannot run the pod: " + error);
     }

@@ -6,33 +6,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a kubelet knows of a pod at one time, to make a status of it.
+ * A snapshot of a pod's runtime state, from which its status is generated.
  *
- * @param allocated the spec whose resources the containers have
- * @param phase of the pod
- * @param failure why the pod has failed as a whole, if it has
- * @param signalExitCode the exit code of containers that the kubelet has stopped or killed; 0 if it has not
- * @param addresses the pod's, none while it has no sandbox
- * @param accepted when the kubelet took the pod
- * @param resizeProblem why the pod cannot have the resources it wants, or empty
+ * @param allocated the spec with the allocated resources
+ * @param phase the pod's phase
+ * @param failure the pod-level failure, if any
+ * @param signalExitCode the exit code of containers that the kubelet has stopped or killed, otherwise 0
+ * @param addresses the pod IPs; empty while the pod has no sandbox
+ * @param accepted when the kubelet admitted the pod
+ * @param resizeProblem why a resize is deferred, or empty
  */
 record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int signalExitCode,
         List<String> hostAddresses, List<String> addresses, Instant accepted, String resizeProblem,
         Containers containers) {
     /**
-     * The pod's containers.
+     * The state of the pod's containers.
      *
-     * @param begun when they began to start
-     * @param turned when they became ready, or not ready, last
-     * @param initializing whether the first init container still keeps the others waiting
-     * @param state what those containers do that behave as the pod's annotations ask, or that init container
-     * @param last how they ended before, if they did
-     * @param restarts how often they were started again
-     * @param debugging since when each ephemeral container runs
+     * @param begun when the sandbox was created
+     * @param turned the time of the last readiness transition
+     * @param initializing whether an init container blocks the others
+     * @param state the state of the containers that the behavior applies to, or of the blocking init container
+     * @param last their last termination state, if any
+     * @param restarts their restart count
+     * @param debugging the start time of each ephemeral container
      */
     record Containers(Instant begun, Instant turned, boolean initializing, ContainerState state,
             ContainerState.@Nullable Terminated last, int restarts, List<Instant> debugging) {
-        /** Whether the init containers have done their part. */
+        /** Whether the init containers have completed. */
         boolean areInitialized() {
             return !initializing && !(state instanceof ContainerState.Waiting waiting
                     && waiting.reason().equals(PodStatuses.INITIALIZING));
@@ -43,7 +43,7 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int
         }
     }
 
-    /** What an ordinary container does. */
+    /** Returns the state of a regular container. */
     ContainerState stateOf(PodView pod, Container container) {
         if (containers.initializing()) {
             return PodStatuses.WAITING;
@@ -59,7 +59,7 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int
                 : new ContainerState.Running(containers.begun(), ContainerState.Health.READY, 0);
     }
 
-    /** The final state of a sidecar or an ephemeral container, which runs until the kubelet stops it. */
+    /** Returns the final state of a sidecar or ephemeral container, which runs until the kubelet stops it. */
     ContainerState stoppedAfter(Instant started) {
         return new ContainerState.Terminated(signalExitCode == 0 ? ContainerState.STOPPED : signalExitCode, 0, started,
                 containers.turned());

@@ -7,21 +7,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * What a pod wants of its kubelet. The pods of a controller share one.
+ * The parts of a pod's spec that a simulated kubelet uses. The pods of one controller share an instance.
  *
- * @param containers the ordinary containers
- * @param initContainers those that run before, and sidecars, in order
- * @param ephemeralContainers those added for debugging
- * @param hostNetwork whether it has its node's address
- * @param activeDeadlineSeconds how long it may be active, or -1
- * @param resources the pod's requests and limits as a whole
- * @param references the objects it cannot start without
- * @param hostPorts the ports of its node that it takes
+ * @param containers the regular containers
+ * @param initContainers the init containers, including sidecars, in order
+ * @param hostNetwork whether the pod uses its node's IP
+ * @param activeDeadlineSeconds the pod's active deadline, or -1
+ * @param resources the pod's total requests and limits
+ * @param references the objects that must exist before the pod can start
+ * @param hostPorts the host ports that the pod uses
  */
 record PodSpec(List<Container> containers, List<Container> initContainers, List<Container> ephemeralContainers,
         RestartPolicy restartPolicy, boolean hostNetwork, long activeDeadlineSeconds, JsonNode resources,
         Behavior behavior, List<Reference> references, List<HostPort> hostPorts) {
-    /** Stands in for the spec of a pod that cannot be read. */
+    /** Placeholder for a spec that cannot be decoded. */
     static final PodSpec EMPTY = new PodSpec(List.of(), List.of(), List.of(), RestartPolicy.NEVER, false, -1,
             MissingNode.getInstance(), Behavior.ORDINARY, List.of(), List.of());
 
@@ -32,24 +31,24 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
                         activeDeadlineSeconds, resources, other, references, hostPorts);
     }
 
-    /** Whether the same programs run. */
+    /** Whether the regular containers of both specs have the same images. */
     boolean hasImagesOf(PodSpec other) {
         return images(containers).equals(images(other.containers));
     }
 
-    /** The containers that behave as the pod's annotations ask. */
+    /** Returns the containers that the pod's behavior applies to. */
     List<Container> behaving() {
         return behavior.container().isEmpty() ? containers : containers.stream().filter(behavior::concerns).toList();
     }
 
-    /** The containers that just run whatever the pod's annotations ask. */
+    /** Returns the containers that the pod's behavior does not apply to; they run normally. */
     List<Container> others() {
         return behavior.container().isEmpty()
                 ? List.of()
                 : containers.stream().filter(container -> !behavior.concerns(container)).toList();
     }
 
-    /** The init container whose image has an impossible name, or null. */
+    /** Returns the init container with an invalid image name, or null. */
     @Nullable
     Container refusedInitContainer() {
         return behavior.fault() != Behavior.Fault.IMAGE_NAME
@@ -57,7 +56,10 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
                 : initContainers.stream().filter(behavior::concerns).findFirst().orElse(null);
     }
 
-    /** The init container at which a pod stops that cannot begin: a refused one, or the first that must end. */
+    /**
+     * Returns the init container at which initialization fails: one with an invalid image name, or else the first that
+     * is not a sidecar.
+     */
     @Nullable
     Container blockingInitContainer() {
         Container refused = refusedInitContainer();
@@ -66,7 +68,7 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
                 : initContainers.stream().filter(container -> !container.sidecar()).findFirst().orElse(null);
     }
 
-    /** Those that have done their part when a pod stops at an init container. */
+    /** Returns the init containers that precede the blocking one. */
     List<Container> initContainersBefore(Container blocking) {
         return initContainers.subList(0, initContainers.indexOf(blocking));
     }

@@ -13,14 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 
-/** Makes a {@link PodSpec} of an API object. What differs between pods of one controller stays out. */
+/** Reads a {@link PodSpec} from a Pod, omitting fields that differ between the pods of one controller. */
 final class PodSpecReader {
-    /** The volume with a service account's token is named so, with a random end. */
+    /** Name prefix of the service account token volume. A random suffix follows. */
     static final String TOKEN_VOLUME = "kube-api-access-";
 
     private PodSpecReader() {}
 
-    /** @param annotations those of the pod, and those that a rule gives it */
+    /** @param annotations the pod's annotations, including those added by a behavior rule */
     static PodSpec read(JsonNode pod, JsonNode annotations) {
         JsonNode spec = pod.path("spec");
         return new PodSpec(containers(spec, "containers"), containers(spec, "initContainers"),
@@ -88,7 +88,7 @@ final class PodSpecReader {
         return statuses;
     }
 
-    /** The user of a container whose image names none. */
+    /** Returns the {@code user} field of a container's status, assuming that the image specifies no user. */
     private static JsonNode user(JsonNode pod, JsonNode container) {
         JsonNode own = container.path("securityContext");
         long group = own.path("runAsGroup").asLong(pod.path("runAsGroup").asLong(0));

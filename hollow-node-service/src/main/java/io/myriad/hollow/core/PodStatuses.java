@@ -13,19 +13,19 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 
 /**
- * The statuses a kubelet reports of a pod, as strategic merge patches: conditions merge by type, so those of others stay.
- * Words and reasons are the kubelet's.
+ * Builds pod statuses as strategic merge patches. Conditions merge by type, so those set by other clients are
+ * preserved. Reasons and messages match the kubelet's.
  */
 final class PodStatuses {
-    /** Why containers wait that have init containers before them. */
+    /** The waiting reason of containers whose init containers have not completed. */
     static final String INITIALIZING = "PodInitializing";
 
-    /** What a container does that has init containers before it. */
+    /** The state of a container whose init containers have not completed. */
     static final ContainerState WAITING = new ContainerState.Waiting(INITIALIZING);
 
     private PodStatuses() {}
 
-    /** The whole status. */
+    /** Returns a patch with the complete status. */
     static ObjectNode of(PodView pod, PodRun run) {
         ObjectNode patch = patch(pod);
         ObjectNode status = patch.putObject("status").put("observedGeneration", pod.generation())
@@ -90,7 +90,7 @@ final class PodStatuses {
         return patch;
     }
 
-    /** Sets a field such as {@code podIP} to the first address, and its plural to all. */
+    /** Sets a field such as {@code podIP} to the first address, and its plural ({@code podIPs}) to all addresses. */
     private static void addresses(ObjectNode status, String field, List<String> addresses) {
         if (!addresses.isEmpty()) {
             ArrayNode all = status.put(field, addresses.getFirst()).putArray(field + "s");
@@ -98,7 +98,7 @@ final class PodStatuses {
         }
     }
 
-    /** The node does not take the pod. */
+    /** Returns the status of a pod that the node does not admit. */
     static ObjectNode rejected(PodView pod, PodFailure failure) {
         ObjectNode patch = patch(pod);
         patch.putObject("status").put("observedGeneration", pod.generation()).put("phase", "Failed")
@@ -106,7 +106,7 @@ final class PodStatuses {
         return patch;
     }
 
-    /** The node has given up a pod, which may have been ready. */
+    /** Returns the status of a pod that failed with an internal error. The pod may have been ready before. */
     static ObjectNode abandoned(PodView pod, PodFailure failure, Instant now) {
         ObjectNode patch = rejected(pod, failure);
         ArrayNode conditions = patch.withObject("status").putArray("conditions");
@@ -125,21 +125,21 @@ final class PodStatuses {
                 : new ContainerState.Running(run.containers().begun(), ContainerState.Health.READY, 0);
     }
 
-    /** Only whether the pod is ready has changed, by its readiness gates. */
+    /** Returns a patch of the readiness conditions only, as needed when a readiness gate changes. */
     static ObjectNode readiness(PodView pod, PodRun run) {
         ObjectNode patch = patch(pod);
         ready(patch.putObject("status").put("observedGeneration", pod.generation()).putArray("conditions"), pod, run);
         return patch;
     }
 
-    /** The kubelet has seen this generation of the pod and nothing else changes. */
+    /** Returns a patch of {@code observedGeneration} only. */
     static ObjectNode generation(PodView pod) {
         ObjectNode patch = patch(pod);
         patch.putObject("status").put("observedGeneration", pod.generation());
         return patch;
     }
 
-    /** The resources that the pod wants, as events about a resize list them. */
+    /** Returns the summary of the pod's desired resources for resize events. */
     static ObjectNode resources(PodView pod, String problem) {
         ObjectNode summary = JsonNodeFactory.instance.objectNode();
         if (!pod.spec().initContainers().isEmpty()) {
@@ -176,7 +176,7 @@ final class PodStatuses {
         containersReady(conditions, "ContainersReady", pod, run);
         if (pod.scheduled()) {
             conditions.addObject().put("type", "PodScheduled").put("observedGeneration", pod.generation())
-                    .put("status", "True"); // the scheduler has said since when
+                    .put("status", "True"); // the scheduler has set lastTransitionTime
         } else {
             condition(conditions, pod, "PodScheduled", true, "", "", run.accepted());
         }
@@ -191,14 +191,14 @@ final class PodStatuses {
         }
     }
 
-    /** The init containers that have not done their part while a pod is not initialized. */
+    /** Returns the init containers of an uninitialized pod that have not completed. */
     private static List<Container> incomplete(PodView pod, PodRun run) {
         List<Container> init = pod.spec().initContainers();
         Container blocking = run.containers().initializing() ? pod.spec().blockingInitContainer() : null;
         return blocking == null ? init : init.subList(init.indexOf(blocking), init.size());
     }
 
-    /** Takes back that a resize is pending. */
+    /** Removes the condition PodResizePending. */
     static void resized(ObjectNode patch) {
         patch.withObject("status").withArray("conditions").addObject().put("$patch", "delete")
                 .put("type", "PodResizePending");
@@ -232,7 +232,7 @@ final class PodStatuses {
         condition(conditions, pod, type, ready, reason, message, run.containers().turned());
     }
 
-    /** Reason and message are those of a condition that does not hold; null removes older ones. */
+    /** Adds a condition. Reason and message are set only if it is false; otherwise nulls clear the previous values. */
     private static ObjectNode condition(ArrayNode conditions, PodView pod, String type, boolean holds, String reason,
             String message, Instant since) {
         ObjectNode condition = conditions.addObject().put("type", type).put("observedGeneration", pod.generation())
@@ -282,7 +282,7 @@ final class PodStatuses {
         one.put("ready", ready).put("restartCount", restarts).put("image", container.image()).put("imageID", "")
                 .put("started", state instanceof ContainerState.Running running
                         && running.health() != ContainerState.Health.STARTING);
-        if (!(state instanceof ContainerState.Waiting) || last != null) { // it has been made
+        if (!(state instanceof ContainerState.Waiting) || last != null) { // the container has been created
             one.put("imageID", container.image() + "@sha256:" + Digest.of(container.image()))
                     .put("containerID", id(pod, container, restarts)).set("resources", resources);
             if (resources.has("requests")) {
@@ -331,7 +331,7 @@ final class PodStatuses {
         return patch;
     }
 
-    /** As Go prints a list of strings. */
+    /** Formats the container names as Go prints a string slice. */
     private static String names(List<Container> containers) {
         return "[" + String.join(" ", containers.stream().map(Container::name).toList()) + "]";
     }

@@ -4,30 +4,31 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A pod as a simulated kubelet sees it: what it must know to start, report and end it.
+ * The fields of a pod that a simulated kubelet needs to start it, report its status and terminate it.
  *
- * @param spec what it wants, shared by pods that want the same
- * @param tokenVolume the random end of the name of the volume with its service account's token, or empty
- * @param gateProblem why a readiness gate holds the pod back, or empty
- * @param terminating whether it is being deleted
- * @param graceSeconds how long it may take to end
- * @param phase its status' phase, empty when it has none
- * @param address the address its status has, or empty
- * @param acceptedMillis when a kubelet took it, by its status, since the epoch; 0 when none has
- * @param startedMillis since when all its containers run, by its status, since the epoch; 0 when one does not
- * @param restartCount how often they were started again
- * @param scheduled whether its status says that it was scheduled
- * @param ready whether its status says that it is ready
- * @param ruled the annotations that a rule gives it, to be written with its first status; or null
- * @param commands those of its containers, if they may end; or null
- * @param problem why its spec cannot be read, or empty
+ * @param spec the spec, shared by pods with equal specs
+ * @param tokenVolume the random suffix of the service account token volume's name, or empty
+ * @param gateProblem why a readiness gate is not satisfied, or empty
+ * @param terminating whether the pod has a deletion timestamp
+ * @param graceSeconds the termination grace period
+ * @param phase {@code status.phase}, or empty
+ * @param address {@code status.podIP}, or empty
+ * @param acceptedMillis {@code status.startTime} in epoch milliseconds, or 0
+ * @param startedMillis the time since which all containers are running according to the status, in epoch milliseconds;
+ *         0 if one is not running
+ * @param restartCount the containers' restart count
+ * @param scheduled whether the status has the condition PodScheduled
+ * @param ready whether the condition Ready is true
+ * @param ruled the annotations from a behavior rule, to be written with the first status; or null
+ * @param commands the containers' commands if they may terminate, otherwise null
+ * @param problem why the spec cannot be decoded, or empty
  */
 public record PodView(String uid, String namespace, String name, long generation, PodSpec spec, String tokenVolume,
         String gateProblem, boolean terminating, long graceSeconds, String phase, String address, long acceptedMillis,
         long startedMillis, int restartCount, boolean scheduled, boolean ready,
         @Nullable ObjectNode ruled,
         @Nullable PodCommands commands, String problem) {
-    @SuppressWarnings("ReferenceEquality") // only saves a copy
+    @SuppressWarnings("ReferenceEquality") // the identity check only avoids a copy
     PodView with(PodSpec other) {
         return other == spec
                 ? this

@@ -22,16 +22,16 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 
 /**
- * Makes a {@link PodView} of an API object. Specs and names that repeat are shared, so that a hundred
- * thousand pods of a few controllers stay small. Thread-safe.
+ * Reads a {@link PodView} from a Pod. Equal specs and names are interned, so that 100,000 pods of a few controllers use
+ * little memory. Thread-safe.
  */
 public final class PodViewReader {
     private static final Logger log = LoggerFactory.getLogger(PodViewReader.class);
 
-    /** The size as text of the values that are kept to be shared; then the collection starts anew. */
+    /** Limit on the total text size of the interned values. */
     private static final int SHARED_BYTES_MAX = 8 << 20;
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
-    /** What {@link PodSpecReader} looks at. */
+    /** The fields that {@link PodSpecReader} reads. */
     private static final FieldMask SPEC = new FieldMask(POD, List.of("metadata.namespace", "metadata.annotations",
             "spec.containers", "spec.initContainers", "spec.ephemeralContainers", "spec.volumes", "spec.restartPolicy",
             "spec.hostNetwork", "spec.activeDeadlineSeconds", "spec.resources", "spec.overhead",
@@ -41,7 +41,7 @@ public final class PodViewReader {
                     "spec.initContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
                     "spec.ephemeralContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME));
 
-    /** What is read from the spec and the annotations of a pod. */
+    /** The values derived from a pod's spec and annotations. */
     private record Wanted(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruled, String problem) {}
 
     private final Map<Object, Object> shared = new ConcurrentHashMap<>();
@@ -50,12 +50,14 @@ public final class PodViewReader {
     private final AtomicLong sharedBytes = new AtomicLong();
     private final BehaviorRules rules;
 
-    /** A reader of pods to which these rules apply. */
+    /** Creates a reader that applies the given behavior rules to new pods. */
     public PodViewReader(BehaviorRules rules) {
         this.rules = rules;
     }
 
-    /** The view of a pod. One whose spec cannot be read has a {@linkplain PodView#problem problem}. */
+    /**
+     * Returns the view of a pod. If the spec cannot be decoded, the view has a {@linkplain PodView#problem problem}.
+     */
     public PodView read(ObjectBytes object) {
         ObjectView pod = object.view(POD);
         ObjectView metadata = pod.at("metadata");
@@ -91,7 +93,7 @@ public final class PodViewReader {
                 wanted.ruled, wanted.commands, wanted.problem);
     }
 
-    /** @param isNew whether rules apply to the pod */
+    /** @param isNew whether behavior rules apply to the pod */
     private Wanted wanted(ObjectBytes object, ObjectView pod, boolean isNew) {
         Wanted common = specs.of(object);
         PodCommands commands = common.commands;
@@ -116,7 +118,7 @@ public final class PodViewReader {
                 PodCommands.of(pod), null, "");
     }
 
-    /** The random end of the token volume's name, or empty. */
+    /** Returns the random suffix of the token volume's name, or empty. */
     private static String tokenVolume(ObjectView volumes) {
         for (ObjectView volume : volumes) {
             String name = volume.at("name").text();
@@ -132,7 +134,7 @@ public final class PodViewReader {
         return known == null ? 0 : known.toEpochMilli();
     }
 
-    @SuppressWarnings("unchecked") // equal values are of one type
+    @SuppressWarnings("unchecked") // equal values have the same type
     private <T> T share(T value) {
         Object known = shared.putIfAbsent(value, value);
         if (known != null) {

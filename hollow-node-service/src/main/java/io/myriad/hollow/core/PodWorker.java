@@ -15,20 +15,20 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 
 /**
- * A pod on a simulated kubelet: takes it in, follows its changes, and lets it go.
+ * Manages one pod on a simulated kubelet: admits it, applies its updates and terminates it.
  *
  * <pre>
  *   NEW --> ACTIVE --deleted--> STOPPING --stop delay--> REMOVING (status, then DELETE) --> gone
  * </pre>
  *
- * <p>While it is active its {@link PodContainers} tell what happens. Pods that were running before this process started are
- * adopted. If the API shows another state than the kubelet knows, because another client has changed it or a write was
- * lost, the status is written again.
+ * <p>While the pod is active, its {@link PodContainers} drive its status. Pods that were running before this process
+ * started are adopted. If the status in the API differs from the kubelet's, because another client changed it or a
+ * write was lost, it is written again.
  */
 final class PodWorker {
     private static final Logger log = LoggerFactory.getLogger(PodWorker.class);
 
-    /** Where the pod is in its life. */
+    /** The pod's lifecycle state. */
     private enum State {
         NEW, ACTIVE, STOPPING, REMOVING
     }
@@ -38,26 +38,26 @@ final class PodWorker {
     private final PodContainers containers = new PodContainers(this);
     private final PodWrites writes = new PodWrites(this);
     private final PodCommandState commands = new PodCommandState(this);
-    /** The pod as the API has it. */
+    /** The pod as last received from the API server. */
     private PodView original;
-    /** The same with what its commands do. */
+    /** The pod with the outcomes of its commands applied. */
     private PodView pod;
     private State state = State.NEW;
     private String address = "";
     private Instant accepted = Instant.EPOCH;
     private final PodAllocation allocation;
     private @Nullable PodFailure failure;
-    /** It has failed by an unexpected error, and nothing is known of its containers. */
+    /** Whether the pod failed with an unexpected error, leaving the state of its containers unknown. */
     private boolean abandoned;
-    /** The exit code of containers that the kubelet has stopped or killed; 0 if it has not. */
+    /** The exit code of containers that the kubelet has stopped or killed, otherwise 0. */
     private int signalExitCode;
-    /** Set for the end of the time that the pod may be active, then for that of its termination. */
+    /** Fires at the pod's active deadline or, during termination, when the containers stop. */
     private TimingWheel.@Nullable Timer timer;
-    /** The API has shown what was written last: if it shows something else now, somebody has changed it. */
+    /** Whether the last written status has been observed. If so, any later difference is another client's change. */
     private boolean shown;
-    /** The API shows what is so, and nothing has changed since: of many pods at rest there is nothing to review. */
+    /** Whether the status in the API is known to be current. Lets {@link #review} skip idle pods cheaply. */
     private boolean settled;
-    /** The last review found a difference, which may have been a write on its way. */
+    /** Whether the last review found a difference, which may have been due to a write not yet observed. */
     private boolean doubted;
 
     PodWorker(PodView pod, Kubelet kubelet, PodAddresses addresses) {
@@ -72,40 +72,41 @@ final class PodWorker {
         return kubelet;
     }
 
-    /** As last seen. */
+    /** Returns the last observed state of the pod. */
     PodView pod() {
         return pod;
     }
 
-    /** The pod's address, whether or not it has a sandbox yet. */
+    /** Returns the IP allocated to the pod, even if it has no sandbox yet. */
     String address() {
         return address;
     }
 
-    /** When the kubelet took it. */
+    /** Returns when the kubelet admitted the pod. */
     Instant accepted() {
         return accepted;
     }
 
-    /** The pod is seen as given. */
+    /** Handles the addition or an update of the pod. */
     void seen(PodView seen) {
         PodView before = pod;
         original = seen;
-        pod = seen; // needed if the next line fails
+        pod = seen; // needed if the next line throws
         PodView now = abandoned ? seen : commands.complete(seen);
         pod = now;
         if (!now.problem().isEmpty()) {
             abandon(now.problem());
         }
         if (state == State.NEW && !now.address().isEmpty()) {
-            kubelet.context.mounts().adopt(this); // a pod gets its address after its volumes are mounted
+            kubelet.context.mounts().adopt(this); // a pod with an IP already has its volumes mounted
         }
         if (now.terminating() && (state == State.NEW || state == State.ACTIVE)) {
             stop();
             return;
         }
         if (state == State.NEW) {
-            // A pod found between two runs is restarted at once, and its commands say which container that concerns.
+            // A pod adopted between two runs restarts immediately, so wait for its commands to tell which container
+            // exits.
             if (!commands.isPending() || !now.phase().equals("Running") || now.runs()) {
                 begin();
             }
@@ -120,7 +121,7 @@ final class PodWorker {
         compare();
     }
 
-    /** The pod's commands have been run. */
+    /** Applies the outcomes of the pod's commands. */
     void commandsRun(NodeInput.CommandsRun result) {
         CommandEnds ends = result.ends();
         guard(worker -> {
@@ -142,7 +143,7 @@ final class PodWorker {
 
     // ---- unexpected errors
 
-    /** Does something for this pod. An error fails the pod, and no other. */
+    /** Runs an action for this pod. An exception fails only this pod. */
     void guard(Consumer<PodWorker> action) {
         try {
             action.accept(this);
@@ -185,9 +186,9 @@ final class PodWorker {
         }
     }
 
-    // ---- what the API says and what is so
+    // ---- status reconciliation
 
-    /** Puts right at once what somebody else has changed. */
+    /** Immediately reverts status changes made by other clients. */
     void compare() {
         settled = agrees();
         if (settled) {
@@ -198,7 +199,9 @@ final class PodWorker {
         }
     }
 
-    /** Finds what no event has told: called from time to time, it acts on a difference that it finds twice. */
+    /**
+     * Periodic check for status differences that no watch event revealed. Corrects a difference seen twice in a row.
+     */
     void review() {
         if (settled && allocation.problem().isEmpty()) {
             return;
@@ -223,7 +226,7 @@ final class PodWorker {
                         && pod.ready() == (containers.areReady() && pod.gateProblem().isEmpty());
                 case ENDED -> pod.hasEnded();
             };
-            // Without a grace period only finalizers hold it.
+            // With a grace period of zero, only finalizers keep the pod.
             case REMOVING -> pod.graceSeconds() == 0;
         };
     }
@@ -245,7 +248,7 @@ final class PodWorker {
         }
     }
 
-    /** What is known of the pod now. */
+    /** Returns a snapshot of the pod's runtime state. */
     private PodRun now() {
         return new PodRun(allocation.spec(), phase(), failure, signalExitCode, kubelet.hostAddresses(),
                 containers.haveSandbox() ? allAddresses() : List.of(), accepted, allocation.problem(),
@@ -269,7 +272,7 @@ final class PodWorker {
         };
     }
 
-    // ---- beginning
+    // ---- admission and start
 
     private void begin() {
         state = State.ACTIVE;
@@ -328,12 +331,12 @@ final class PodWorker {
         write(() -> PodStatuses.rejected(pod, rejection));
     }
 
-    /** The node's ports that are the pod's until it ends. */
+    /** Returns the host ports that the pod holds until it terminates. */
     List<HostPort> hostPorts() {
         return isUsingNode() ? pod.spec().hostPorts() : List.of();
     }
 
-    /** What its containers have of the node, while they have not ended. */
+    /** Returns the resource requests allocated to the pod, or a missing node if it is not active. */
     JsonNode requests() {
         return isUsingNode() ? allocation.spec().resources().path("requests") : MissingNode.getInstance();
     }
@@ -369,7 +372,7 @@ final class PodWorker {
         }
     }
 
-    /** What has changed may let a pod run that does not. */
+    /** Handles an update of a pod that is not running; the change may let it start. */
     private void reconsider(PodView before, PodView now) {
         PodSpec was = before.spec();
         PodSpec wanted = now.spec();
@@ -394,7 +397,7 @@ final class PodWorker {
         }
     }
 
-    // ---- ending
+    // ---- termination
 
     private void planDeadline() {
         setTimer(0, null);
@@ -409,7 +412,7 @@ final class PodWorker {
         }
     }
 
-    /** The kubelet gives the memory that the pod uses to others. */
+    /** Evicts the pod as if the node were under memory pressure. */
     void evict() {
         kubelet.events.warning(pod, PodFailure.EVICTED.reason(), PodFailure.EVICTED.message());
         fail(PodFailure.EVICTED);
@@ -421,7 +424,7 @@ final class PodWorker {
         containers.kill();
     }
 
-    /** The containers have ended for good. */
+    /** Cancels the active deadline once the containers have terminated and will not restart. */
     void ended() {
         setTimer(0, null);
     }
@@ -441,7 +444,7 @@ final class PodWorker {
         setTimer(Math.min(kubelet.context.profile().podStopMillis(), pod.graceSeconds() * 1_000), () -> remove(true));
     }
 
-    /** The containers are gone: says so where they ran, then lets the object go. */
+    /** Writes the final status if the containers ran, then deletes the pod. */
     private void remove(boolean ran) {
         setTimer(0, null);
         state = State.REMOVING;
@@ -458,7 +461,7 @@ final class PodWorker {
         writes.delete();
     }
 
-    /** The pod does not exist any more. */
+    /** Releases the pod's resources after it was removed from the API. */
     void gone() {
         setTimer(0, null);
         commands.cancel();
@@ -469,7 +472,7 @@ final class PodWorker {
 
     // ---- writing
 
-    /** A patch of the whole status. */
+    /** Returns a patch with the complete status. */
     ObjectNode status() {
         if (abandoned && failure != null) {
             return PodStatuses.abandoned(pod, failure, clock());
@@ -481,7 +484,7 @@ final class PodWorker {
         return patch;
     }
 
-    /** Writes the whole status. */
+    /** Writes the complete status. */
     void report() {
         write(this::status);
     }
@@ -498,7 +501,7 @@ final class PodWorker {
         writes.patchPart(patch);
     }
 
-    /** The write in flight was answered with this HTTP code, 0 for no answer. */
+    /** Handles the response to the in-flight write: an HTTP status code, or 0 if there was no response. */
     void written(int code) {
         writes.answered(code);
     }

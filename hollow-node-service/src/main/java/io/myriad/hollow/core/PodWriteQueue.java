@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * The pods that have something to write, in order. Only so many writes are in flight, and a pod makes its write when it is
- * sent, so that hundreds of thousands can wait without a status in memory for each. Used by the thread of {@link NodeLoop}.
+ * FIFO queue of pods with a pending write, which limits the number of in-flight writes. A patch is built only when it
+ * is sent, so hundreds of thousands of pods can wait without holding a status in memory. Confined to the
+ * {@link NodeLoop} thread.
  */
 final class PodWriteQueue {
     private final int callsMax;
@@ -17,13 +18,13 @@ final class PodWriteQueue {
         this.callsMax = callsMax;
     }
 
-    /** Lets the pod write now or later. */
+    /** Enqueues a pod's write, and sends it immediately if the limit allows. */
     void add(PodWrites pod) {
         waiting.add(pod);
         send();
     }
 
-    /** A write was answered. */
+    /** Releases the slot of a completed write. */
     void answered() {
         calls--;
         send();
@@ -38,12 +39,12 @@ final class PodWriteQueue {
         length = waiting.size();
     }
 
-    /** How many writes are in flight. Any thread. */
+    /** Returns the number of in-flight writes. Thread-safe. */
     int calls() {
         return calls;
     }
 
-    /** How many pods wait. Any thread. */
+    /** Returns the number of queued pods. Thread-safe. */
     int length() {
         return length;
     }

@@ -6,17 +6,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The writes of one pod, of which at most one is in flight. A newer status replaces one that still waits, and the deletion
- * comes last. Used by the thread of {@link NodeLoop}.
+ * Serializes the writes of one pod: at most one is in flight. A newer status replaces a pending one, and the deletion
+ * is sent last. Confined to the {@link NodeLoop} thread.
  */
 final class PodWrites {
     private static final long RETRY_MILLIS = 500;
     private static final double RETRY_JITTER = 0.5;
 
     private final PodWorker pod;
-    /** A write is in the queue or in flight, or waits to be retried. */
+    /** Whether a write is queued, in flight or waiting for a retry. */
     private boolean busy;
-    /** Makes the status in flight; null while there is none, or when it is the deletion. */
+    /** Supplies the in-flight status patch; null if there is none or the deletion is in flight. */
     private @Nullable Supplier<ObjectNode> current;
     private @Nullable Supplier<ObjectNode> next;
     private boolean deletes;
@@ -26,16 +26,16 @@ final class PodWrites {
         this.pod = pod;
     }
 
-    /** Whether there is something to write or in flight. */
+    /** Whether a write is pending or in flight. */
     boolean isPending() { return busy || next != null; }
 
-    /** Patches the whole status, as it is when it is sent. */
+    /** Schedules a patch of the complete status, which is built when it is sent. */
     void patch(Supplier<ObjectNode> patch) {
         next = patch;
         send();
     }
 
-    /** Patches a part of the status, or all of it when that would otherwise drop a patch that still waits. */
+    /** Schedules a partial status patch, or a complete one if it would replace a pending patch. */
     void patchPart(Supplier<ObjectNode> patch) {
         patch(next == null ? patch : pod::status);
     }
@@ -46,7 +46,7 @@ final class PodWrites {
         send();
     }
 
-    /** The pod no longer exists: sends nothing more. */
+    /** Stops all further writes, because the pod no longer exists. */
     void close() {
         closed = true;
     }
@@ -58,7 +58,7 @@ final class PodWrites {
         }
     }
 
-    /** Sends what there is to write. Returns false if that is nothing any more. */
+    /** Sends the pending write. Returns false if no request was sent. */
     boolean write() {
         if (closed) {
             return false;
@@ -74,7 +74,7 @@ final class PodWrites {
             return true;
         } catch (RuntimeException | Error e) {
             current = null;
-            // Later, because the caller may be in the middle of changing the pod.
+            // Deferred, because the caller may be in the middle of changing the pod's state.
             pod.after(0, () -> {
                 busy = false;
                 pod.abandon(e);
@@ -87,7 +87,7 @@ final class PodWrites {
         return pod.kubelet().context.api();
     }
 
-    /** The write in flight was answered with this HTTP code, 0 for no answer. */
+    /** Handles the response to the in-flight write: an HTTP status code, or 0 if there was no response. */
     void answered(int code) {
         Supplier<ObjectNode> failed = current;
         current = null;
@@ -108,7 +108,7 @@ final class PodWrites {
             busy = false; // a retry would be rejected too; the next status may not be
             send();
         } else {
-            next = next == null ? failed : pod::status; // a partial patch might miss what failed
+            next = next == null ? failed : pod::status; // a partial patch might omit the fields of the failed one
             KubeletContext context = pod.kubelet().context;
             context.wheel().after(context.jittered(RETRY_MILLIS, RETRY_JITTER), () -> {
                 busy = false;

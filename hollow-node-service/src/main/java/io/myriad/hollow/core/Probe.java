@@ -3,26 +3,26 @@ package io.myriad.hollow.core;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A container's probe, to tell how it fails.
+ * A container probe, used to simulate when and how it fails.
  *
- * @param handler what it does, as the container's spec says
- * @param port the number of the port that it connects to, if it does
- * @param delayMillis when it is sent for the first time after the container's start
- * @param failureThreshold after so many failures in a row the kubelet acts
+ * @param handler the probe as given in the container's spec
+ * @param port the port that it connects to, if any
+ * @param delayMillis the initial delay after the container's start
+ * @param failureThreshold the number of consecutive failures after which the kubelet acts
  */
 record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long periodMillis, int failureThreshold) {
     private static final int PERIOD_SECONDS = 10;
     private static final int FAILURES = 3;
 
-    /** What a probe is for. */
+    /** The probe type. */
     enum Kind {
         STARTUP("startupProbe", "Startup"),
         LIVENESS("livenessProbe", "Liveness"),
         READINESS("readinessProbe", "Readiness");
 
-        /** Its field in a container's spec. */
+        /** The field name in a container's spec. */
         final String field;
-        /** As events name it. */
+        /** The name in event messages. */
         final String text;
 
         Kind(String field, String text) {
@@ -31,7 +31,7 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
         }
     }
 
-    /** The probe of a container's spec, or what it would be by default. */
+    /** Reads a probe from a container's spec, using defaults if it has none. */
     static Probe of(Kind kind, JsonNode container) {
         JsonNode probe = container.path(kind.field);
         return new Probe(kind, probe, port(probe.path("tcpSocket").path("port"), container.path("ports")),
@@ -51,14 +51,14 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
         return port.asInt(0);
     }
 
-    /** When it is sent next after a time. Times count from the container's start. */
+    /** Returns the time of the first probe after {@code millis}. Times are relative to the container's start. */
     long after(long millis) {
         return millis < delayMillis
                 ? delayMillis
                 : delayMillis + ((millis - delayMillis) / periodMillis + 1) * periodMillis;
     }
 
-    /** What a kubelet says when it fails for a pod with this address. */
+    /** Returns the kubelet's failure message for a pod with the given IP. */
     String failure(String address) {
         String output = "HTTP probe failed with statuscode: 503";
         if (handler.has("tcpSocket")) {
@@ -67,7 +67,7 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
         } else if (handler.has("grpc")) {
             output = "service unhealthy (responded with \"NOT_SERVING\")";
         } else if (handler.has("exec")) {
-            output = ""; // what the program printed
+            output = ""; // an exec probe's output
         }
         return kind.text + " probe failed: " + output;
     }

@@ -1,18 +1,18 @@
 package io.myriad.hollow.core;
 
 /**
- * An object that a pod cannot start without.
+ * A reference to an object that must exist before a pod can start.
  *
- * @param key of its data, or empty
- * @param volume the volume made of it, or empty for an environment variable
+ * @param key the required data key, or empty
+ * @param volume the volume that mounts the object, or empty for an environment variable
  */
 record Reference(ObjectName object, String key, String volume) {
-    /** What a kubelet says when the object is not there. */
+    /** Returns the kubelet's message for a missing object. */
     String missingObject() {
         return message(object.notFound());
     }
 
-    /** What a kubelet says when the object lacks the key. */
+    /** Returns the kubelet's message for a missing key. */
     String missingKey() {
         boolean secret = object.kind() == ObjectName.Kind.SECRET;
         if (volume.isEmpty()) {

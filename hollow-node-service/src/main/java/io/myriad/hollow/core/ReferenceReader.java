@@ -9,8 +9,8 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds what a pod cannot start without. The volume with the token of its service account is left out: every pod has it,
- * and what it refers to is in every namespace.
+ * Collects the objects that must exist before a pod can start. Skips the service account token volume, which every pod
+ * has and whose sources exist in every namespace.
  */
 final class ReferenceReader {
     private final List<Reference> found = new ArrayList<>(0);

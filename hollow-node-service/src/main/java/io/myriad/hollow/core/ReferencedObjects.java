@@ -12,18 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the objects are there that pods refer to. Each one is read once for all pods that start within some seconds.
- * For the loop's thread.
+ * Checks whether the objects that pods reference exist. Each result is cached for a few seconds and shared by all pods.
+ * Confined to the {@link NodeLoop} thread.
  */
 final class ReferencedObjects {
     private static final Logger log = LoggerFactory.getLogger(ReferencedObjects.class);
-    /** Objects that are remembered; the one used longest ago is forgotten first. */
+    /** Maximum number of cached objects. */
     private static final int KNOWN_MAX = 4_096;
     private static final long FRESH_MILLIS = 10_000;
-    /** What is missing may come soon. */
+    /** Missing objects are cached only briefly, since they may be created soon. */
     private static final long MISSING_MILLIS = 1_000;
 
-    /** What is known of an object, or who waits to know it. */
+    /** The cached lookup result of an object, and the callbacks waiting for it. */
     private static final class Entry {
         private final List<Runnable> waiting = new ArrayList<>(1);
         private boolean reading;
@@ -33,7 +33,7 @@ final class ReferencedObjects {
         private long freshUntil = Long.MIN_VALUE;
     }
 
-    /** A reference that leads nowhere, in the kubelet's words. */
+    /** An unresolved reference, with the kubelet's message. */
     record Missing(Reference reference, String message) {}
 
     private final Map<ObjectName, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
@@ -46,7 +46,7 @@ final class ReferencedObjects {
         this.wheel = wheel;
     }
 
-    /** Tells, now or later, the first reference that leads nowhere, or null. */
+    /** Calls back, possibly later, with the first unresolved reference, or with null if all are resolved. */
     void check(int node, List<Reference> references, Consumer<@Nullable Missing> then) {
         check(node, references, 0, then);
     }
@@ -77,7 +77,10 @@ final class ReferencedObjects {
         then.accept(null);
     }
 
-    /** The volume of a claim if only one node can use it at a time, else empty; null if the claim is not known. */
+    /**
+     * Returns a claim's volume if it can be attached to only one node at a time, otherwise empty; null if the claim is
+     * not cached.
+     */
     @Nullable
     String exclusiveVolume(ObjectName claim) {
         Entry entry = known.get(claim);
@@ -107,7 +110,7 @@ final class ReferencedObjects {
         }
     }
 
-    /** An object was read, or not. */
+    /** Handles the result of reading an object. */
     void read(NodeInput.ObjectRead read) {
         Entry entry = known.get(read.object());
         if (entry == null) {

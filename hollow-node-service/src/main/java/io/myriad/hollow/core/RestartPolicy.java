@@ -1,6 +1,6 @@
 package io.myriad.hollow.core;
 
-/** When containers that end are started again. */
+/** A pod's {@code restartPolicy}. */
 enum RestartPolicy {
     ALWAYS, ON_FAILURE, NEVER;
 

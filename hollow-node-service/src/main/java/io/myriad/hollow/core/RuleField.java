@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
-/** The fields of a behavior rule that are lists of patterns, and the texts of a pod that each is compared with. */
+/** The fields of a behavior rule that hold glob patterns, each with the pod values that it is matched against. */
 enum RuleField {
     NAMESPACES("namespaces", "[a-z0-9*]([-a-z0-9*]{0,126}[a-z0-9*])?",
             "names of namespaces have lower case letters, digits and hyphens") {
@@ -27,7 +27,7 @@ enum RuleField {
         @Override
         Glob glob(String pattern) {
             String shorter = ImageName.withoutDefaultRegistry(pattern);
-            return Glob.of(shorter.startsWith("*") ? pattern : shorter); // that would match other registries too
+            return Glob.of(shorter.startsWith("*") ? pattern : shorter); // the shortened pattern would match other registries too
         }
     },
     OWNER_KINDS("ownerKinds", "[A-Za-z*][-A-Za-z0-9*]*", "a kind is written without its API group, such as Job") {
@@ -46,12 +46,12 @@ enum RuleField {
 
     private static final Map<String, String> SHORT_NAMES = Map.of("deployment", "deploy", "replicaset", "rs",
             "statefulset", "sts", "daemonset", "ds", "cronjob", "cj", "replicationcontroller", "rc");
-    /** A CronJob names its Jobs with their scheduled time in minutes. */
+    /** A CronJob suffixes the names of its Jobs with their scheduled time in minutes. */
     private static final Pattern SCHEDULED_JOB = Pattern.compile("-[0-9]{8}$");
-    /** Longer than any name. */
+    /** Longer than any valid name. */
     private static final int PATTERN_LENGTH_MAX = 1_024;
 
-    /** Its name in a rule. */
+    /** The field name in a rule. */
     final String field;
     private final Pattern possible;
     private final String expectation;
@@ -62,21 +62,23 @@ enum RuleField {
         this.expectation = expectation;
     }
 
-    /** A pod is selected if a pattern matches any of these. */
+    /** Returns the pod's values for this field. The pod is selected if a pattern matches any of them. */
     abstract Stream<String> texts(JsonNode pod);
 
     Glob glob(String pattern) {
         return Glob.of(pattern);
     }
 
-    /** Why no pod can match a pattern; empty if one can. */
+    /** Returns why a pattern can never match a pod, or empty if it can. */
     String problem(String pattern) {
         return pattern.length() <= PATTERN_LENGTH_MAX && possible.matcher(pattern).matches()
                 ? ""
                 : expectation + ", and * is the only wildcard";
     }
 
-    /** The kind of an owner in lower case, and that of its own owner where the pod tells. */
+    /**
+     * Returns an owner's kind in lower case, plus the kind of the owner's owner where the pod's metadata implies it.
+     */
     private static Stream<String> kinds(JsonNode owner, JsonNode metadata) {
         String kind = owner.path("kind").asString("").toLowerCase(Locale.ROOT);
         if (kind.equals("replicaset") && metadata.path("labels").has("pod-template-hash")) {

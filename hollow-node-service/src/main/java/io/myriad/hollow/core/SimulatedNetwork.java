@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of this process by their names, and the addresses of their pods where no kubelet gives them. Thread-safe. */
+/** Resolves the nodes of this process by name, and allocates pod IPs when stages replace the kubelets. Thread-safe. */
 public final class SimulatedNetwork {
     private final NodeProfile profile;
     private final int nodes;
@@ -15,33 +15,33 @@ public final class SimulatedNetwork {
         this.nodes = nodes;
     }
 
-    /** Whether a node is one of this process. */
+    /** Whether this process simulates the node. */
     public boolean has(String node) {
         return profile.number(node, nodes) >= 0;
     }
 
-    /** The addresses of a node, the primary one first; none for a node that is not of this process. */
+    /** Returns a node's IPs, primary first; empty if this process does not simulate the node. */
     public List<String> ofNode(String node) {
         int number = profile.number(node, nodes);
         return number < 0 ? List.of() : Addresses.ofNode(number, profile.podRanges(number));
     }
 
-    /** All addresses of the pod of a node that has this one. */
+    /** Returns all IPs of the pod with the given primary IP on a node. */
     public synchronized List<String> withOtherFamily(String node, String address) {
         return range(node).withOtherFamily(address);
     }
 
-    /** A free address for a pod of a node. */
+    /** Allocates a pod IP on a node. */
     public synchronized String take(String node) {
         return range(node).take();
     }
 
-    /** A pod of a node has this address. */
+    /** Marks the IP of an existing pod as allocated. */
     public synchronized void reserve(String node, String address) {
         range(node).reserve(address);
     }
 
-    /** The pod with this address is gone. */
+    /** Releases the IP of a deleted pod. */
     public synchronized void release(String node, String address) {
         range(node).release(address);
     }
@@ -51,7 +51,7 @@ public final class SimulatedNetwork {
                 number -> new PodAddresses(profile.podRanges(number)));
     }
 
-    /** Where the kubelets' API is said to be. */
+    /** Returns the advertised port of the kubelet API. */
     public int kubeletPort() {
         return profile.kubeletPort();
     }

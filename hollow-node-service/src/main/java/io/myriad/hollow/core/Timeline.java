@@ -3,29 +3,29 @@ package io.myriad.hollow.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to running containers by themselves, as their pod's behavior asks. Times are milliseconds since the
- * containers have started.
+ * Computes the scheduled state changes of running containers from their pod's behavior. Times are milliseconds since
+ * the containers started.
  */
 final class Timeline {
     private static final long NEVER = Long.MAX_VALUE;
 
     private Timeline() {}
 
-    /** Something that happens. */
+    /** A scheduled state change. */
     sealed interface Step {
         long at();
     }
 
-    /** The containers end. */
+    /** The containers exit. */
     record End(long at) implements Step {}
 
-    /** A probe fails that can have them killed. */
+    /** A startup or liveness probe fails. */
     record ProbeFailure(long at, Probe probe) implements Step {}
 
-    /** They become ready, or not ready. */
+    /** The containers' readiness changes. */
     record Turn(long at) implements Step {}
 
-    /** How the containers are at a time. */
+    /** Returns the health of the containers at the given time. */
     static ContainerState.Health health(Behavior behavior, long time) {
         if (time < startMillis(behavior)) {
             return behavior.probe(Probe.Kind.STARTUP) == null
@@ -37,9 +37,10 @@ final class Timeline {
     }
 
     /**
-     * What happens next after a time; null if they just run on. An end that is overdue is next.
+     * Returns the first step after the given time, or null if the containers keep running unchanged. An overdue exit is
+     * returned too.
      *
-     * @param time -1 for all from the start
+     * @param time -1 to include steps at the start
      */
     static @Nullable Step next(PodSpec spec, long time) {
         Behavior behavior = spec.behavior();
@@ -75,12 +76,12 @@ final class Timeline {
                 : new Turn(start + (turns(behavior, time) + 1) * behavior.flapSeconds() * 1_000L);
     }
 
-    /** How often they have turned since they were ready first. */
+    /** Returns the number of readiness transitions since the containers first became ready. */
     private static long turns(Behavior behavior, long time) {
         return behavior.flapSeconds() < 0 ? 0 : (time - startMillis(behavior)) / (behavior.flapSeconds() * 1_000L);
     }
 
-    /** When they begin to answer their probes. */
+    /** Returns the time from which probes succeed. */
     private static long startMillis(Behavior behavior) {
         return behavior.fault() == Behavior.Fault.STARTUP ? NEVER : behavior.startSeconds() * 1_000L;
     }

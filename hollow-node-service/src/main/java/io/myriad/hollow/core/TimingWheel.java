@@ -7,22 +7,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Many timers at the cost of one: a ring of slots, one per tick; a timer lies in the slot of its tick and counts the
- * turns of the ring until it is due. Setting and cancelling take constant time, a tick looks at its slot alone.
+ * A hashed timing wheel: a ring of slots, one per tick. A timer is stored in the slot of its tick, with the number of
+ * full turns until it is due. Scheduling and cancelling take constant time, and a tick visits only its own slot.
  *
- * <p>
- * Example with ticks of 10 ms and 8 slots: a timer for 30 ms from now lies 3 slots ahead with 0 turns, one for 100 ms lies
- * 2 slots ahead with 1 turn. A timer never fires early and at most one tick late.
+ * <p>Example with 10 ms ticks and 8 slots: a 30 ms timer is 3 slots ahead with 0 turns, and a 100 ms timer is 2 slots
+ * ahead with 1 turn. A timer never fires early, and at most one tick late.
  */
 final class TimingWheel {
     private static final Logger log = LoggerFactory.getLogger(TimingWheel.class);
 
-    /** After how long a task that has thrown is run again. */
+    /** The delay before a task that has thrown is retried. */
     private static final long RETRY_MILLIS = 1_000;
     static final int SLOTS = 4096;
     static final long TICK_MILLIS = 10;
 
-    /** A task that is to run once. */
+    /** A one-shot timer. */
     static final class Timer {
         private final Runnable task;
         private int turns;
@@ -32,7 +31,7 @@ final class TimingWheel {
             this.task = task;
         }
 
-        /** The task does not run any more. */
+        /** Prevents the task from running. */
         void cancel() {
             cancelled = true;
         }
@@ -63,18 +62,21 @@ final class TimingWheel {
         size++;
     }
 
-    /** As {@link #after}, but late by up to {@code stepMillis}, so that timers due within a step run together. */
+    /**
+     * Like {@link #after}, but rounds the deadline up to a multiple of {@code stepMillis}, so that nearby timers fire
+     * together.
+     */
     Timer afterAtLeast(long delayMillis, long stepMillis, Runnable task) {
         long due = millis() + delayMillis;
         return after(Math.ceilDiv(due, stepMillis) * stepMillis - millis(), task);
     }
 
-    /** The time of the last {@link #advance}, which nobody sets back. */
+    /** Returns the time of the last {@link #advance}. It never decreases. */
     long millis() {
         return tick * TICK_MILLIS;
     }
 
-    /** Runs what has become due until now. */
+    /** Advances the time and runs all timers that are due. */
     void advance(long nowMillis) {
         long now = nowMillis / TICK_MILLIS;
         while (tick < now) {
@@ -82,7 +84,7 @@ final class TimingWheel {
             int slot = (int) (tick % SLOTS);
             List<Timer> timers = slots.get(slot);
             if (!timers.isEmpty()) {
-                slots.set(slot, new ArrayList<>(0)); // a task may set a timer a whole turn ahead
+                slots.set(slot, new ArrayList<>(0)); // a task may schedule a timer into this same slot
                 timers.forEach(timer -> turn(timer, slot));
             }
         }
@@ -107,7 +109,7 @@ final class TimingWheel {
         }
     }
 
-    /** How many timers are set, cancelled ones included until their turn. */
+    /** Returns the number of timers, including cancelled ones whose slot has not been visited yet. */
     int size() {
         return size;
     }

@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which pods mount which claims, on all nodes of the process. It keeps an exclusive volume on one node at a time, as the
- * attach/detach controller does for drivers that attach volumes. For the loop's thread.
+ * Tracks which pods mount which claims across all nodes of this process. Keeps an exclusive volume on one node at a
+ * time, as the attach/detach controller does for attachable volumes. Confined to the {@link NodeLoop} thread.
  *
  * <p>After a restart any node may have a running pod with the volume, so exclusive volumes are not mounted until every
  * node has listed its pods.
  */
 final class VolumeMounts {
-    /** Nodes that have not listed their pods are no longer waited for when no node has for so long. */
+    /** If no node completes its initial pod list for this long, mounts stop waiting for the remaining nodes. */
     static final long LISTING_PAUSE_MAX_MILLIS = 30_000;
 
     /**
      * The result of an attempt to mount a pod's claims.
      *
-     * @param conflict the message of the event if another node has a volume, else empty
+     * @param conflict the event message if a volume is attached to another node, otherwise empty
      */
     record Result(boolean mounted, String conflict) {
         static final Result MOUNTED = new Result(true, "");
@@ -46,14 +46,14 @@ final class VolumeMounts {
         unlistedNodes.set(0, nodes);
     }
 
-    /** All pods that were on the node when the process started have been seen. */
+    /** Records that the node's initial pod list is complete. */
     void podsListed(int node) {
         unlistedNodes.clear(node);
         lastListedMillis = wheel.millis();
     }
 
     /**
-     * Mounts all claims of a pod or none, so that two pods never wait for each other. The claims must have been read.
+     * Mounts all claims of a pod or none, so that two pods cannot deadlock. The claims must already be cached.
      *
      * @param retry runs when the other node releases the volume, so that a waiting pod gets it before a new one
      */
@@ -90,7 +90,7 @@ final class VolumeMounts {
                 + users.stream().map(user -> user.pod().name()).sorted().collect(Collectors.joining(", ")));
     }
 
-    /** Records that a pod has its claims mounted, whichever other pods have. */
+    /** Records a pod's claims as mounted without checking for conflicts. */
     void adopt(PodWorker pod) {
         List<ObjectName> claims = claims(pod);
         if (!claims.isEmpty() && claimsByPod.putIfAbsent(pod, claims) == null) {
@@ -98,7 +98,7 @@ final class VolumeMounts {
         }
     }
 
-    /** The pod has ended or is gone. */
+    /** Releases the claims of a terminated or deleted pod. */
     void unmount(PodWorker pod) {
         waiters.remove(pod);
         List<ObjectName> claims = claimsByPod.remove(pod);

@@ -11,11 +11,11 @@ import tools.jackson.databind.node.StringNode;
 
 import io.myriad.hollow.program.Budget;
 
-/** A part of an expression: makes none, one or several results of an input. */
+/** A jq filter, which maps an input to zero or more results. */
 interface Filter {
     Filter IDENTITY = (input, scope, out) -> out.accept(input);
 
-    /** The budget of an evaluation, and the variables that are bound. */
+    /** The budget and the variable bindings of an evaluation. */
     record Scope(Budget budget, Map<String, JsonNode> variables) {
         Scope(Budget budget) {
             this(budget, Map.of());
@@ -29,10 +29,10 @@ interface Filter {
         }
     }
 
-    /** Passes the results on without charging for them; callers use {@link #apply}. */
+    /** Emits the results without charging the budget. Callers use {@link #apply} instead. */
     void produce(JsonNode input, Scope scope, Consumer<JsonNode> out);
 
-    /** Passes the results on. */
+    /** Emits the results and charges the budget for them. */
     default void apply(JsonNode input, Scope scope, Consumer<JsonNode> out) {
         scope.budget().spend(1);
         produce(input, scope, result -> {
@@ -41,7 +41,10 @@ interface Filter {
         });
     }
 
-    /** All results. Filters loop over this, so that the depth of the stack is that of the expression. */
+    /**
+     * Collects all results. Filters iterate over this list, so that the stack depth is bounded by the expression's
+     * depth.
+     */
     default List<JsonNode> all(JsonNode input, Scope scope) {
         List<JsonNode> results = new ArrayList<>(1);
         apply(input, scope, result -> {
@@ -55,12 +58,12 @@ interface Filter {
         return (input, scope, out) -> out.accept(value);
     }
 
-    /** Gives each result of this filter to another. */
+    /** The operator {@code |}: feeds each result of this filter into the next. */
     default Filter pipe(Filter next) {
         return (input, scope, out) -> all(input, scope).forEach(result -> next.apply(result, scope, out));
     }
 
-    /** Combines each result of this filter with each result of another, for the same input. */
+    /** Applies an operator to each pair of results of this filter and another, for the same input. */
     default Filter combine(Filter right, Values.Operator operator) {
         return (input, scope, out) -> {
             for (JsonNode second : right.all(input, scope)) {
@@ -71,12 +74,15 @@ interface Filter {
         };
     }
 
-    /** An array of the results. */
+    /** Returns a filter that collects the results into an array. */
     default Filter collect() {
         return (input, scope, out) -> out.accept(Values.array(all(input, scope), scope.budget()));
     }
 
-    /** The results up to the first error, then what the handler makes of its message. */
+    /**
+     * Implements {@code try ... catch}: emits the results up to the first error, then the handler's results for its
+     * message.
+     */
     default Filter recover(Filter handler) {
         return (input, scope, out) -> {
             List<JsonNode> results = new ArrayList<>(1);
@@ -92,7 +98,7 @@ interface Filter {
         };
     }
 
-    /** For each result of this filter, the results of one of two others. */
+    /** Implements {@code if}: each result of this filter selects one of the two branches. */
     default Filter choose(Filter then, Filter otherwise) {
         return (input, scope, out) -> all(input, scope)
                 .forEach(condition -> (Values.isTrue(condition) ? then : otherwise).apply(input, scope, out));

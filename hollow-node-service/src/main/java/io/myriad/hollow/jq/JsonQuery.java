@@ -9,9 +9,9 @@ import io.myriad.hollow.program.Budget;
 
 /** A jq expression. Immutable and thread-safe. */
 public final class JsonQuery {
-    /** The work of one evaluation. */
+    /** The work limit of one evaluation. */
     static final long WORK_MAX = 1_000_000;
-    /** How much of an expression an error message repeats. */
+    /** Maximum length of the expression quoted in an error message. */
     private static final int SHOWN_MAX = 200;
 
     private final Filter filter;
@@ -21,9 +21,9 @@ public final class JsonQuery {
     }
 
     /**
-     * Reads an expression.
+     * Parses an expression.
      *
-     * @throws IllegalArgumentException if it is malformed, or uses what is not supported
+     * @throws IllegalArgumentException if it is malformed or uses an unsupported feature
      */
     public static JsonQuery parse(String text) {
         try {
@@ -36,7 +36,7 @@ public final class JsonQuery {
     }
 
     /**
-     * The results for a value, without nulls. As in KWOK, an expression that raises an error has none.
+     * Returns the non-null results for a value. As in KWOK, an expression that raises an error has no results.
      *
      * @throws LimitException if the evaluation exceeds a limit
      */

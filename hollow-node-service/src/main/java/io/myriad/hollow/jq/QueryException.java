@@ -1,6 +1,6 @@
 package io.myriad.hollow.jq;
 
-/** An error that an expression raises for its input, such as adding a number to a string. */
+/** A runtime error in a jq expression, such as adding a number to a string. */
 final class QueryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

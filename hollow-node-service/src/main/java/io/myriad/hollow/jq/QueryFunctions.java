@@ -23,23 +23,23 @@ import io.myriad.api.regex.RegexSession;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
-/** The built-in functions of jq that expressions may call. */
+/** The supported built-in functions of jq. */
 final class QueryFunctions {
-    /** The elements of an array or the values of an object; nothing for other values. */
+    /** Emits the elements of an array or the values of an object, and nothing for other values. */
     static final Filter ITERATE = (input, scope, out) -> input.forEach(out);
     static final Filter EMPTY = (input, scope, out) -> {};
     static final Filter TRUE = Filter.constant(BooleanNode.TRUE);
     static final Filter FALSE = Filter.constant(BooleanNode.FALSE);
-    /** A step of a regular expression is cheaper than one of an expression. */
+    /** A regular expression step costs less than a jq step. */
     private static final int REGEX_STEPS_PER_WORK = 10;
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,40}(\\.[0-9]{1,40})?([eE][-+]?[0-9]{1,3})?");
 
-    /** A function of the input alone. */
+    /** A function without arguments, which depends only on its input. */
     private interface Unary {
         JsonNode apply(JsonNode input, Budget budget);
     }
 
-    /** By name and number of arguments, such as {@code select/1}. */
+    /** The functions by name and arity, such as {@code select/1}. */
     private static final Map<String, Function<List<Filter>, Filter>> TABLE = new HashMap<>();
 
     static {
@@ -50,7 +50,7 @@ final class QueryFunctions {
 
     private QueryFunctions() {}
 
-    /** A call, or null if there is no such function. */
+    /** Returns the filter for a function call, or null if there is no such function. */
     static @Nullable Filter call(String name, List<Filter> arguments) {
         Function<List<Filter>, Filter> function = TABLE.get(name + "/" + arguments.size());
         return function == null ? null : function.apply(arguments);
@@ -60,7 +60,7 @@ final class QueryFunctions {
         TABLE.put(name + "/0", arguments -> (input, scope, out) -> out.accept(function.apply(input, scope.budget())));
     }
 
-    /** A function of the input and the value of its argument. */
+    /** Registers a function of the input and one argument. */
     private static void binary(String name, Values.Operator function) {
         TABLE.put(name + "/1", arguments -> Filter.IDENTITY.combine(arguments.getFirst(), function));
     }

@@ -14,7 +14,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Reads a jq expression. There are no definitions and no loops, so the size of an expression bounds its depth. */
+/**
+ * Parses a jq expression. Function definitions and loops are not supported, so an expression's size bounds its
+ * evaluation depth.
+ */
 final class QueryParser {
     static final int TOKENS_MAX = 1_000;
     static final int DEPTH_MAX = 100;
@@ -37,7 +40,7 @@ final class QueryParser {
         this.text = text;
     }
 
-    /** @throws IllegalArgumentException saying what is wrong */
+    /** @throws IllegalArgumentException describing the syntax error */
     static Filter parse(String text) {
         QueryParser parser = new QueryParser(text);
         Filter filter = parser.pipe();
@@ -128,7 +131,7 @@ final class QueryParser {
         return null;
     }
 
-    /** A term, which {@code as} may bind to a variable for the rest of the pipe. */
+    /** Parses a term, which {@code as} may bind to a variable for the rest of the pipe. */
     private Filter binding() {
         Filter source = term();
         if (!takeWord("as")) {
@@ -255,7 +258,7 @@ final class QueryParser {
         return condition.choose(then, otherwise);
     }
 
-    /** An object is the sum of objects with one field each. */
+    /** Parses an object constructor as the sum of single-field objects. */
     private Filter object() {
         Filter object = Filter.constant(JsonNodeFactory.instance.objectNode());
         if (take("}")) {
@@ -273,7 +276,7 @@ final class QueryParser {
         return object;
     }
 
-    /** A string, in which {@code \(...)} stands for the result of an expression. */
+    /** Parses a string literal with {@code \(...)} interpolation. */
     private Filter string() {
         expect("\"");
         Filter string = characters();

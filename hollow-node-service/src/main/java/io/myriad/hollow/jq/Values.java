@@ -19,7 +19,6 @@ import io.myriad.hollow.program.JsonCost;
 
 /** The operators of jq. Each charges the budget before it does its work. */
 final class Values {
-    /** A binary operator. */
     interface Operator {
         JsonNode apply(JsonNode left, JsonNode right, Budget budget);
     }
@@ -32,9 +31,9 @@ final class Values {
             Map.entry("/", (left, right, budget) -> number(number(left) / divisor(number(right)))),
             Map.entry("%", (left, right, budget) -> number((long) number(left) % divisor((long) number(right)))));
 
-    /** In the order in which jq sorts values of different types. */
+    /** The types in jq's sort order. */
     private static final List<String> TYPES = List.of("null", "boolean", "number", "string", "array", "object");
-    /** Whole numbers up to this are exact in a double. */
+    /** A double represents all integers up to this value exactly. */
     private static final double EXACT_MAX = 1L << 53;
 
     private Values() {}
@@ -78,7 +77,7 @@ final class Values {
         return value;
     }
 
-    /** The characters of a string, charged as for a copy. */
+    /** Returns a string's value, and charges the budget for a copy. */
     static String text(JsonNode value, Budget budget) {
         if (!value.isString()) {
             throw expected("a string", value);
@@ -87,7 +86,7 @@ final class Values {
         return value.stringValue();
     }
 
-    /** A string as it is, and any other value as JSON. */
+    /** Returns a string unchanged, and any other value as JSON. */
     static String print(JsonNode value, Budget budget) {
         return value.isString() ? text(value, budget) : json(value, budget);
     }
@@ -98,7 +97,7 @@ final class Values {
         return json;
     }
 
-    /** The elements of an array, or the values of an object. */
+    /** Returns the elements of an array or the values of an object. */
     static List<JsonNode> elements(JsonNode value, Budget budget) {
         if (!value.isContainer()) {
             throw expected("an array", value);
@@ -117,7 +116,7 @@ final class Values {
         return object.propertyNames().stream().sorted().<JsonNode>map(StringNode::valueOf).toList();
     }
 
-    /** A path that leads nowhere gives null, whatever it meets on its way. */
+    /** Indexes a value. Returns null for a missing key or a value that cannot be indexed. */
     static JsonNode index(JsonNode value, JsonNode key, Budget budget) {
         JsonNode found = null;
         if (key.isString()) {
@@ -214,7 +213,7 @@ final class Values {
                 budget);
     }
 
-    /** Whether a value has all of another, in the sense of jq's {@code contains}. The caller has measured the depth. */
+    /** Implements jq's {@code contains}. The caller has already checked the nesting depth. */
     static boolean contains(JsonNode whole, JsonNode part, Budget budget) {
         budget.spend(1);
         if (whole.isString() && part.isString()) {

@@ -1,4 +1,4 @@
-/** The query language of jq, for the expressions of stages, with limits on work, depth and memory. */
+/** A subset of the jq query language for stage expressions, with limits on work, depth and memory. */
 @NullMarked
 package io.myriad.hollow.jq;
 

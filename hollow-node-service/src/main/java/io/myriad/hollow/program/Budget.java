@@ -5,17 +5,17 @@ import java.util.function.LongPredicate;
 import io.myriad.hollow.program.LimitException.Limit;
 
 /**
- * The work and memory that one run of a user's program may use. The program charges its budget before it does the work, and
- * gets a {@link LimitException} if that would exceed a limit. A unit of work is about one character processed. For one
- * thread.
+ * The work and memory limits of one run of a user-supplied program. The program charges its budget before doing the
+ * work, and gets a {@link LimitException} if that would exceed a limit. A unit of work is about one character
+ * processed. Not thread-safe.
  *
  * <p>Memory is either temporary, which is charged with {@link #allocate} and freed like a stack with {@link #mark} and
  * {@link #release}, or retained in a {@link Holding}.
  */
 public final class Budget {
-    /** The memory of one run, temporary and retained. */
+    /** The limit on the temporary and retained memory of one run. */
     public static final long MEMORY_BYTES_MAX = 32 << 20;
-    /** Work between two checkpoints. */
+    /** Units of work between two checkpoints. */
     private static final int CHECKPOINT_WORK = 4_096;
     private static final int MEMORY_STEP_BYTES = 32 << 10;
     private static final int VALUE_OVERHEAD_BYTES = 48;
@@ -30,8 +30,8 @@ public final class Budget {
     private long reserved;
 
     /**
-     * @param checkpoint runs at short intervals; may pause the program, or end it with an exception
-     * @param reserve asked for each number of further bytes that the program needs
+     * @param checkpoint called at short intervals; may pause the program or abort it with an exception
+     * @param reserve reserves additional bytes for the program, and returns false if they are not available
      */
     public Budget(long workMax, Runnable checkpoint, LongPredicate reserve) {
         this.workMax = workMax;
@@ -39,17 +39,17 @@ public final class Budget {
         this.reserve = reserve;
     }
 
-    /** A budget for a program that is never paused and shares no memory limit with others. */
+    /** Creates a budget for a program that is never paused and uses no shared memory pool. */
     public Budget(long workMax) {
         this(workMax, () -> {}, bytes -> true);
     }
 
-    /** The memory of a value with so many characters. */
+    /** Estimates the memory of a value with the given number of characters. */
     public static long bytes(long characters) {
         return 2 * characters + VALUE_OVERHEAD_BYTES;
     }
 
-    /** Charges work. */
+    /** Charges units of work. */
     public void spend(long units) {
         work += units;
         if (work > nextCheckpoint) {
@@ -61,12 +61,12 @@ public final class Budget {
         }
     }
 
-    /** The work charged so far. */
+    /** Returns the work charged so far. */
     public long spent() {
         return work;
     }
 
-    /** Charges the work and the temporary memory of a new value with so many characters. */
+    /** Charges the work and temporary memory for a new value with the given number of characters. */
     public void allocate(long characters) {
         spend(characters + 1);
         occupy(bytes(characters));
@@ -78,7 +78,7 @@ public final class Budget {
         temporary += bytes;
     }
 
-    /** The temporary memory in use, to be passed to {@link #release}. */
+    /** Returns the temporary memory in use, to be passed to {@link #release}. */
     public long mark() {
         return temporary;
     }
@@ -108,7 +108,7 @@ public final class Budget {
         reserved += more;
     }
 
-    /** Retained memory. */
+    /** An account of retained memory. */
     public final class Holding implements AutoCloseable {
         private long held;
 
@@ -121,7 +121,7 @@ public final class Budget {
             retained += bytes;
         }
 
-        /** The bytes that are charged. */
+        /** Returns the bytes currently charged. */
         public long bytes() {
             return held;
         }

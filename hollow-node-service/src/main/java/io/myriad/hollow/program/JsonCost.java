@@ -4,14 +4,14 @@ import tools.jackson.databind.JsonNode;
 
 /** Charges a budget for JSON values. */
 public final class JsonCost {
-    /** How deep a value may be nested that a program builds, compares or prints. */
+    /** Maximum nesting depth of a value that a program builds, compares or prints. */
     public static final int DEPTH_MAX = 200;
 
     private JsonCost() {}
 
     /**
-     * Charges for visiting all of a value, and returns it. Parts that occur several times count each time, so a value that
-     * passes is safe to compare and to print.
+     * Charges for traversing a value, and returns it. Shared subtrees are charged at each occurrence, so a value that
+     * passes is safe to compare and print.
      */
     public static <T extends JsonNode> T measured(T value, Budget budget) {
         visit(value, budget, 0);

@@ -1,10 +1,10 @@
 package io.myriad.hollow.program;
 
-/** A user's program has reached a limit and is stopped. The message is meant for that user. */
+/** Thrown when a user-supplied program exceeds a limit. The message is shown to that user. */
 public final class LimitException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** The limit that was reached. */
+    /** The kind of limit. */
     public enum Limit {
         WORK, MEMORY, DEPTH, ENVIRONMENT
     }
@@ -17,7 +17,7 @@ public final class LimitException extends RuntimeException {
         this.limit = limit;
     }
 
-    /** The limit that was reached. */
+    /** Returns the limit that was exceeded. */
     public Limit limit() {
         return limit;
     }

@@ -4,11 +4,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The memory that all sessions and followed logs share. Each has a small allowance of its own and no namespace can take the
- * whole pool, so ordinary commands work whatever other users do. Thread-safe.
+ * The memory pool shared by all exec and attach sessions and followed logs. Each has a small allowance outside the
+ * pool, and no namespace can take the whole pool, so ordinary commands work regardless of other users. Thread-safe.
  */
 public final class MemoryPool {
-    /** What an account may use even if the pool is exhausted. */
+    /** The memory that an account may use even if the pool is exhausted. */
     static final long ALLOWANCE_BYTES = 128 << 10;
     private static final double NAMESPACE_SHARE = 0.75;
 
@@ -16,7 +16,7 @@ public final class MemoryPool {
     private final Map<String, Long> byNamespace = new HashMap<>();
     private long used;
 
-    /** A pool of so many bytes. */
+    /** Creates a pool with the given capacity in bytes. */
     public MemoryPool(long capacity) {
         this.capacity = capacity;
     }
@@ -36,7 +36,7 @@ public final class MemoryPool {
         return true;
     }
 
-    /** The memory of one session or log. */
+    /** The memory usage of one session or log. */
     public final class Account implements AutoCloseable {
         private final String namespace;
         private long bytes;

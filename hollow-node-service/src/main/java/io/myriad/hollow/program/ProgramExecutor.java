@@ -16,31 +16,34 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the programs of simulated containers on platform threads of its own. Only a few of them compute at a time, each in a
- * {@link Slot}, and namespaces take turns. Cancelling a program's future ends it at its next checkpoint. Thread-safe.
+ * Runs the programs of simulated containers on dedicated platform threads. Only a few run at a time, each in a
+ * {@link Slot}, round-robin between namespaces. Cancelling a program's future stops it at its next checkpoint.
+ * Thread-safe.
  *
- * <p>A program gives up its slot after a time slice and while it blocks, and keeps its thread. Callers limit the number of
- * sessions. Short programs have no thread while they are queued, and none starts while another one is paused.
+ * <p>A program yields its slot after a time slice and while it blocks, but keeps its thread. Callers limit the number
+ * of sessions. Short programs have no thread while queued, and none starts while another is paused.
  */
 public final class ProgramExecutor implements AutoCloseable {
     private static final int SLOTS_MAX = 4;
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    /** Several times what the deepest script needs. */
+    /** The stack size: several times what the most deeply nested script needs. */
     private static final long STACK_BYTES = 2 << 20;
 
-    /** Sessions do not wait behind the queued short programs of their namespace. */
+    /**
+     * A scheduling queue. Sessions have their own, so they do not wait behind the short programs of their namespace.
+     */
     private record Lane(String namespace, boolean sessions) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("container-program-", 0).stackSize(STACK_BYTES).factory());
-    /** In the order in which they get a slot. */
+    /** The lanes with waiting tasks, in round-robin order. */
     private final LinkedHashMap<Lane, LinkedHashSet<Task<?>>> lanes = new LinkedHashMap<>();
-    /** Short programs that have given up their slot. */
+    /** Short programs that have yielded their slot. */
     private final Deque<Task<?>> paused = new ArrayDeque<>();
     private int freeSlots;
     private volatile boolean closed;
 
-    /** An executor that uses at most half of the processors. */
+    /** Creates an executor that uses at most half of the processors. */
     public ProgramExecutor() {
         this(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, SLOTS_MAX));
     }
@@ -70,7 +73,7 @@ public final class ProgramExecutor implements AutoCloseable {
         dispatch();
     }
 
-    /** The lane that has had the slot goes to the end of the line. */
+    /** Frees a task's slot and moves its lane to the end of the round-robin order. */
     private synchronized void release(Task<?> task) {
         LinkedHashSet<Task<?>> others = lanes.get(task.lane);
         if (others != null) {
@@ -80,7 +83,7 @@ public final class ProgramExecutor implements AutoCloseable {
         dispatch();
     }
 
-    /** Ends a time slice. */
+    /** Requeues a task at the end of its time slice. */
     private synchronized void pause(Task<?> task) {
         if (!task.lane.sessions) {
             paused.add(task);
@@ -116,7 +119,7 @@ public final class ProgramExecutor implements AutoCloseable {
         }
     }
 
-    /** Ends all programs. */
+    /** Stops all programs. */
     @Override
     public void close() {
         closed = true;
@@ -128,7 +131,7 @@ public final class ProgramExecutor implements AutoCloseable {
         private final Function<Slot, T> program;
         private final CompletableFuture<T> result = new CompletableFuture<>();
         private final Semaphore resumed = new Semaphore(0);
-        /** Guarded by the executor, as is the thread. */
+        /** This field and {@link #thread} are guarded by the executor's lock. */
         private boolean started;
         private @Nullable Thread thread;
         private long sliceStart;

@@ -1,20 +1,20 @@
 package io.myriad.hollow.program;
 
-/** A program's right to use a processor of the {@link ProgramExecutor}. For the program's thread. */
+/** A program's permit to run on a processor of the {@link ProgramExecutor}. Confined to the program's thread. */
 public interface Slot {
-    /** A call that blocks. */
+    /** A blocking call. */
     interface Wait<T> {
-        /** Blocks until there is a result. */
+        /** Blocks until the result is available. */
         T call() throws InterruptedException;
     }
 
     /**
-     * Lets other programs run if it is their turn.
+     * Yields to other programs if the time slice is used up.
      *
      * @throws CancellationException if the program was cancelled
      */
     void checkpoint();
 
-    /** Lets other programs run while the call blocks. */
+    /** Releases the slot while the call blocks. */
     <T> T await(Wait<T> wait) throws InterruptedException;
 }

@@ -1,6 +1,6 @@
 /**
- * Limits for the programs that users supply (shell scripts, templates, jq expressions), and the executor that runs those of
- * containers.
+ * Limits for the programs that users supply (shell scripts, templates, jq expressions), and the executor that runs
+ * those of containers.
  */
 @NullMarked
 package io.myriad.hollow.program;

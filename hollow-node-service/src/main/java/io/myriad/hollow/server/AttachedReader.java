@@ -2,7 +2,7 @@ package io.myriad.hollow.server;
 
 import io.netty.channel.Channel;
 
-/** Gets a log as the output of a container that it is attached to. */
+/** Streams a container's log to the stdout of an attached client. */
 record AttachedReader(CommandClient client) implements LogFollowers.Reader {
     @Override
     public Channel channel() {

@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.Slot;
 
-/** What a client sends to a program. While the program does not read, nothing is read from the client. */
+/**
+ * Buffers a client's stdin for a program. Applies backpressure: reading from the client pauses while the program does
+ * not read.
+ */
 final class ClientInput {
-    /** Reading from the client pauses while so much waits for the program. */
+    /** Reading from the client pauses while this many bytes are buffered. */
     private static final int WAITING_BYTES_MAX = 64 << 10;
     private static final int PIECE_OVERHEAD_BYTES = 48;
     private static final byte[] END = new byte[0];
@@ -24,14 +27,14 @@ final class ClientInput {
     private long waitingBytes;
     private boolean ended;
 
-    /** @param memory is closed with the connection */
+    /** @param memory the memory account, which is closed with the connection */
     ClientInput(Channel client, MemoryPool.Account memory) {
         this.client = client;
         this.memory = memory;
         client.closeFuture().addListener(closed -> memory.close());
     }
 
-    /** The client has sent this. On its event loop. */
+    /** Appends data from the client. Called on its event loop. */
     void add(byte[] piece) {
         if (piece.length == 0 || ended) {
             return;
@@ -44,7 +47,7 @@ final class ClientInput {
         }
     }
 
-    /** The client will send nothing more. On its event loop. */
+    /** Marks the end of the input. Called on the client's event loop. */
     void end() {
         if (!ended) {
             ended = true;
@@ -58,7 +61,7 @@ final class ClientInput {
         return memory.reserve(bytes);
     }
 
-    /** The input as a program reads it, which gives up its slot while it waits. */
+    /** Returns the stream that the program reads. A blocked read releases the program's slot. */
     InputStream open(Slot slot) {
         return new PieceInput() {
             @Override

@@ -3,17 +3,19 @@ package io.myriad.hollow.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 
-/** The client of a command, whichever protocol it speaks. Thread-safe. */
+/** The client of an exec or attach session, independent of the protocol. Thread-safe. */
 interface CommandClient {
-    /** The connection. */
+    /** Returns the client's connection. */
     Channel channel();
 
-    /** Sends a piece of an output. */
+    /** Sends a chunk of output on a stream. */
     ChannelFuture send(CommandStream stream, byte[] bytes);
 
-    /** Sends something that the client ignores. This fails, and closes the connection, if the client has gone. */
+    /**
+     * Sends a message that the client ignores. If the client has disconnected, this fails and closes the connection.
+     */
     void probe();
 
-    /** Ends the connection when all has been sent. */
+    /** Closes the connection after all pending output is sent. */
     void end();
 }

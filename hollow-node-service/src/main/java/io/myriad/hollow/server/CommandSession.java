@@ -19,23 +19,26 @@ import io.myriad.control.client.TransportException;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.hollow.program.Slot;
 
-/** Runs a program for a client. Output waits while the client is behind; a client that takes none is disconnected. */
+/**
+ * Runs a program for an exec or attach client. Output blocks while the client is slow, and a client that stops reading
+ * is disconnected.
+ */
 final class CommandSession {
     private static final Logger log = LoggerFactory.getLogger(CommandSession.class);
 
-    /** How long a client may take none of the output. */
+    /** Timeout for writing output to the client. */
     private static final int WRITE_SECONDS_MAX = 60;
     private static final int PIECE_BYTES = 32 << 10;
 
     /** A program in a container. */
     interface Program {
-        /** Runs it and returns its exit code. */
+        /** Runs the program and returns its exit code. */
         int run(InputStream in, OutputStream out, OutputStream err) throws IOException, InterruptedException;
     }
 
     private CommandSession() {}
 
-    /** Runs the program to its end on this thread, which is interrupted when the client goes. */
+    /** Runs the program to completion on this thread, which is interrupted if the client disconnects. */
     static void run(Program program, boolean terminal, InputStream in, CommandClient client, Slot slot) {
         OutputStream out = output(client, CommandStream.STDOUT, slot);
         try {
@@ -66,7 +69,7 @@ final class CommandSession {
                 .put("code", 500));
     }
 
-    /** Tells the client how the command ended, and ends the connection. */
+    /** Sends the command's exit status to the client and closes the connection. */
     static void end(CommandClient client, int exitCode) {
         end(client, status(exitCode));
     }

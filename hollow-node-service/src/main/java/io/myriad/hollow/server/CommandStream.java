@@ -2,14 +2,14 @@ package io.myriad.hollow.server;
 
 import org.jspecify.annotations.Nullable;
 
-/** The streams of a remote command; each one's position is its number in the WebSocket protocol. */
+/** The streams of a remote command. The ordinal is the channel number in the WebSocket protocol. */
 enum CommandStream {
     STDIN,
     STDOUT,
     STDERR,
-    /** How the command ended, as a Status. */
+    /** Carries the command's result as a Status object. */
     ERROR,
-    /** The size of the client's terminal. */
+    /** Carries the size of the client's terminal. */
     RESIZE;
 
     private static final CommandStream[] ALL = values();

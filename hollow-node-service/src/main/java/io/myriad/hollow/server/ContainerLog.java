@@ -8,36 +8,36 @@ import io.myriad.api.value.GoDuration;
 import io.myriad.hollow.shell.CommandRun;
 
 /**
- * The log of one run of a container, computed when it is read. It is what the pod's annotation says, or what the container's
- * command prints if that is {@linkplain CommandRun known}. Other containers write a line when they start, one every few
- * seconds, and one when they end.
+ * The log of one run of a container, computed on demand. It contains the text of the pod's log annotation, or the
+ * output of the container's command if that is {@linkplain CommandRun known}. Otherwise it has a line for the start,
+ * one every few seconds, and one for the exit.
  */
 final class ContainerLog {
-    /** Between two lines of a running container. */
+    /** The interval between generated lines. */
     static final Duration INTERVAL = Duration.ofSeconds(5);
-    /** Older lines are gone, as where a kubelet rotates the files. */
+    /** Older lines are dropped, which simulates the kubelet's log rotation. */
     static final int LINES_MAX = 10_000;
 
-    /** The memory of a written line besides its characters. */
+    /** The memory overhead per stored line. */
     private static final int LINE_BYTES = 96;
 
     private final String container;
     private final List<CommandRun.Line> written;
     private final ContainerRun run;
 
-    /** @param written what the container writes; empty for the usual lines */
+    /** @param written the container's output; empty to generate the default lines */
     ContainerLog(String container, List<CommandRun.Line> written, ContainerRun run) {
         this.container = container;
         this.written = written;
         this.run = run;
     }
 
-    /** The memory that it retains. */
+    /** Returns the retained memory in bytes. */
     long bytes() {
         return written.stream().mapToLong(line -> LINE_BYTES + line.text().length()).sum();
     }
 
-    /** How many of the written lines are older than a time. */
+    /** Returns the number of output lines older than the given time. */
     private int writtenBefore(Instant time) {
         int low = 0;
         int high = written.size();
@@ -52,7 +52,7 @@ final class ContainerLog {
         return low;
     }
 
-    /** The log of the same container when more is known of its run. */
+    /** Returns this log with updated information about the run. */
     ContainerLog of(ContainerRun now) {
         return new ContainerLog(container, written, now);
     }
@@ -61,7 +61,7 @@ final class ContainerLog {
         return run;
     }
 
-    /** How many lines have been written by now. */
+    /** Returns the number of lines written up to now. */
     long lines(Instant now) {
         Instant finished = run.finished();
         if (!written.isEmpty()) {
@@ -71,12 +71,12 @@ final class ContainerLog {
         return 1 + ticks(finished == null ? now : finished) + (finished == null ? 0 : 1);
     }
 
-    /** How many intervals of the run are over at a time. */
+    /** Returns the number of complete intervals between the start of the run and the given time. */
     private long ticks(Instant time) {
         return Math.max(0, Duration.between(run.started(), time).dividedBy(INTERVAL));
     }
 
-    /** The first line that was not written before a time. */
+    /** Returns the index of the first line written at or after the given time. */
     long firstSince(Instant time) {
         if (!time.isAfter(run.started())) {
             return 0;
@@ -92,7 +92,7 @@ final class ContainerLog {
         return whole + (run.started().plus(INTERVAL.multipliedBy(whole)).isBefore(time) ? 1 : 0);
     }
 
-    /** When a line was written. */
+    /** Returns a line's timestamp. */
     Instant timeOf(long line) {
         if (!written.isEmpty()) {
             return written.get((int) line).time().plusNanos(line);
@@ -101,7 +101,7 @@ final class ContainerLog {
         return finished != null && isLast(line) ? finished : run.started().plus(INTERVAL.multipliedBy(line));
     }
 
-    /** A line without its end. */
+    /** Returns a line without its line terminator. */
     String text(long line) {
         if (!written.isEmpty()) {
             return written.get((int) line).text();

@@ -12,17 +12,17 @@ import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.program.Slot;
 import io.myriad.hollow.shell.CommandRun;
 
-/** Makes the logs of containers. Thread-safe. */
+/** Creates container logs. Thread-safe. */
 record ContainerLogs(PodReader objects, ProgramExecutor programs) {
-    /** What the containers of a pod write when they start. */
+    /** The annotation with the text that a pod's containers log when they start. */
     private static final String ANNOTATION = "myriad.io/log";
-    /** Names the container that a pod's other annotations are about. */
+    /** The annotation that restricts the other behavior annotations to one container. */
     private static final String CONTAINER_ANNOTATION = "myriad.io/container";
 
     /**
-     * The log of a pod's container. Waits for the container's command if the log is its output.
+     * Returns the log of a pod's container. Blocks on the container's command if the log is its output.
      *
-     * @param await waits for the output, or cancels the command if the client leaves
+     * @param await waits for the output, or cancels the command if the client disconnects
      */
     ContainerLog of(Function<CompletableFuture<List<CommandRun.Line>>, List<CommandRun.Line>> await, JsonNode pod,
             String container, ContainerRun run) {
@@ -37,7 +37,7 @@ record ContainerLogs(PodReader objects, ProgramExecutor programs) {
         return new ContainerLog(container, written, run);
     }
 
-    /** Empty if the command is not known or cannot start. */
+    /** Returns the command's output; empty if the command is not supported or cannot start. */
     private List<CommandRun.Line> output(JsonNode pod, JsonNode container, ContainerRun run, Slot slot) {
         Budget budget = new Budget(CommandRun.WORK_MAX, slot::checkpoint, bytes -> true);
         try {

@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Timestamps;
 
 /**
- * One run of a container, from its start to its end or the next restart.
+ * One run of a container, from its start until it exits or restarts.
  *
- * @param finished when it ended; null while it runs
+ * @param finished when it exited; null while it is running
  */
 record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
     private static final List<String> SPECS = List.of("containers", "initContainers", "ephemeralContainers");
@@ -19,10 +19,10 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
             "ephemeralContainerStatuses");
 
     /**
-     * The run whose log a kubelet shows: the one under way, or the last one.
+     * Returns the run whose log a kubelet serves: the current one, or else the last one.
      *
-     * @param previous the one before instead
-     * @throws Refusal when there is none, with a kubelet's explanation
+     * @param previous whether to return the run before that instead
+     * @throws Refusal if there is no such run, with the kubelet's message
      */
     static ContainerRun find(JsonNode pod, String container, boolean previous) {
         String name = pod.path("metadata").path("name").asString("");
@@ -66,7 +66,7 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
         };
     }
 
-    /** A container's part of the pod's spec, or null. */
+    /** Returns the named container from the pod's spec, or null. */
     static @Nullable JsonNode spec(JsonNode pod, String container) {
         return named(pod.path("spec"), SPECS, container);
     }
@@ -76,7 +76,7 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
         return status != null && status.path("state").has("running");
     }
 
-    /** The same run as the pod tells of it now; ended without a trace if the pod does not. */
+    /** Returns this run as the pod's current status reports it, or as finished if the status no longer has it. */
     ContainerRun in(@Nullable JsonNode pod, String container, Instant now) {
         JsonNode status = pod == null ? null : named(pod.path("status"), STATUSES, container);
         if (status != null) {

@@ -19,11 +19,11 @@ import io.myriad.hollow.shell.PodFields;
 import io.myriad.hollow.shell.VariableReferences;
 
 /**
- * A container as a program in it sees it: its environment, and the files of its ConfigMaps, Secrets and downward API.
- * Everything is read from the API when it is first asked for, and charged to the program's budget. For one thread.
+ * A container as seen by a program inside it: its environment, and the files from its ConfigMaps, Secrets and the
+ * downward API. These are read lazily from the API server and charged to the program's budget. Not thread-safe.
  */
 final class ContainerView implements ContainerContent {
-    /** What reading an object from the API costs, besides its size. */
+    /** The fixed work charged for reading an object from the API server, in addition to its size. */
     private static final int READ_WORK = 20_000;
 
     private record Source(boolean configMap, String name) {}
@@ -64,7 +64,7 @@ final class ContainerView implements ContainerContent {
             known = readEnvironment();
             environment = known;
         }
-        return new LinkedHashMap<>(known); // programs change theirs
+        return new LinkedHashMap<>(known); // a copy, since programs modify their environment
     }
 
     private Map<String, String> readEnvironment() {
@@ -94,7 +94,7 @@ final class ContainerView implements ContainerContent {
         return text;
     }
 
-    /** The value from elsewhere, or null if it is optional and not there. */
+    /** Resolves a {@code valueFrom} source. Returns null if it is optional and missing. */
     private @Nullable String value(JsonNode source) {
         for (String kind : new String[]{"configMapKeyRef", "secretKeyRef"}) {
             if (source.has(kind)) {
@@ -186,7 +186,7 @@ final class ContainerView implements ContainerContent {
         }
     }
 
-    /** The data of a ConfigMap or Secret; none if it is not there. */
+    /** Returns the data of a ConfigMap or Secret; empty if it does not exist. */
     private Map<String, byte[]> data(boolean configMap, String name) {
         return sources.computeIfAbsent(new Source(configMap, name), source -> read(configMap, name));
     }

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
 
-/** Gets a log as the body of an HTTP answer. */
+/** Streams a container's log as the body of an HTTP response. */
 record HttpLogReader(Channel channel) implements LogFollowers.Reader {
     @Override
     public void read(byte[] lines) {

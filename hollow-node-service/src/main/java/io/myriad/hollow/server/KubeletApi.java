@@ -15,15 +15,18 @@ import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ServerExchange;
 import io.myriad.metrics.MetricsText;
 
-/** Answers a kubelet's paths, for all nodes of the process. Thread-safe. */
+/** Serves the kubelet API for all nodes of this process. Thread-safe. */
 final class KubeletApi {
     private static final String TEXT = "text/plain";
-    /** The node that a request is for. The API server sets it to the node that it has authorized. */
+    /**
+     * The header that names a request's target node. The API server sets it to the node for which it authorized the
+     * request.
+     */
     private static final String NODE_HEADER = "Myriad-Node";
-    /** Paths that begin so go on with the namespace and the name of a pod. */
+    /** Path prefixes that are followed by a pod's namespace and name. */
     private static final Set<String> POD_PATHS = Set.of("containerLogs", "exec", "attach", "portForward", "podProxy");
 
-    /** The probes of the process itself, which kubelets do not have. */
+    /** The health endpoints of this process, which real kubelets do not serve. */
     private static final Set<String> OPEN_PATHS = Set.of("livez", "readyz");
 
     private final ComponentPages pages;
@@ -85,7 +88,9 @@ final class KubeletApi {
         }
     }
 
-    /** The metrics of the process may also be read with the same permission as at the other components. */
+    /**
+     * Whether a request scrapes the metrics of this process, which the same permission allows as on other components.
+     */
     private static boolean isScrape(ServerExchange exchange) {
         return exchange.path().startsWith("/metrics") && exchange.header(NODE_HEADER).isEmpty();
     }
@@ -94,7 +99,10 @@ final class KubeletApi {
         return new Refusal(404, "404 page not found\n");
     }
 
-    /** A request without the header needs access to all nodes, or to the node of the pod that it names. */
+    /**
+     * Authorizes a request. Without the node header, it needs access to all nodes or to the node of the pod in its
+     * path.
+     */
     private ClientAuthorizer.Decision authorize(ServerExchange exchange, ComponentPages.Request request,
             String... path) {
         String node = exchange.header(NODE_HEADER);
@@ -111,7 +119,7 @@ final class KubeletApi {
         return pod.path("spec").path("nodeName").asString("");
     }
 
-    /** The pod that a path names; it has to have so many parts. */
+    /** Returns the pod named in a path, which must have the given number of segments. */
     private ObjectNode pod(ServerExchange exchange, String[] path, int parts) {
         if (path.length != parts) {
             throw notFound();
@@ -119,7 +127,7 @@ final class KubeletApi {
         return pod(exchange, path[1], path[2]);
     }
 
-    /** A kubelet knows only the pods of its own node. */
+    /** Returns a pod only if it is on the requested node, since a kubelet knows only its own pods. */
     private ObjectNode pod(ServerExchange exchange, String namespace, String name) {
         ObjectNode pod = pods.pod(namespace, name);
         String node = exchange.header(NODE_HEADER);
@@ -151,7 +159,7 @@ final class KubeletApi {
 
     // ---- nodes
 
-    /** Answers for a node as a whole, which the path does not name. */
+    /** Serves a node-level endpoint. The node is named by the header, not by the path. */
     private void node(ServerExchange exchange, String path) {
         String node = exchange.header(NODE_HEADER);
         if (!nodes.test(node)) {
@@ -184,7 +192,10 @@ final class KubeletApi {
                 pod.path("metadata").path("name").asString(""), nodeOf(pod), port);
     }
 
-    /** {@code /podProxy/NAMESPACE/POD/PORT/...}: the API server passes on requests for {@code pods/proxy} and {@code services/proxy}. */
+    /**
+     * Serves {@code /podProxy/NAMESPACE/POD/PORT/...}, to which the API server forwards {@code pods/proxy} and
+     * {@code services/proxy} requests.
+     */
     private void podProxy(ServerExchange exchange, String... path) {
         String[] encoded = exchange.target().split("/", 6);
         if (path.length < 5 || encoded.length < 6) {

@@ -6,17 +6,19 @@ import java.util.Map;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 
-/** Authorizes requests as a kubelet does: for one node, with the subresource of {@code nodes} that the path stands for. */
+/**
+ * Authorizes requests as a kubelet does: against one node, and the subresource of {@code nodes} that the path maps to.
+ */
 record KubeletAuthorizer(ClientAuthorizer clients) {
     private static final Map<String, String> VERBS = Map.of("GET", "get", "POST", "create", "PUT", "update", "PATCH",
             "patch", "DELETE", "delete");
-    /** By the first segment of the path; access to any of them is enough. */
+    /** The subresources by first path segment. Access to any one of them is sufficient. */
     private static final Map<String, List<String>> SUBRESOURCES = Map.of("stats", List.of("stats"), "metrics",
             List.of("metrics"), "logs", List.of("log"), "checkpoint", List.of("checkpoint"), "statusz",
             List.of("statusz"), "flagz", List.of("configz"), "pods", List.of("pods", "proxy"), "runningpods",
             List.of("pods", "proxy"), "healthz", List.of("healthz", "proxy"), "configz", List.of("configz", "proxy"));
 
-    /** @param node empty for all nodes */
+    /** @param node the node name, or empty for all nodes */
     ClientAuthorizer.Decision decide(ComponentPages.Request request, String node) {
         ClientAuthorizer.Decision decision = ClientAuthorizer.Decision.NO;
         for (String subresource : subresources(request)) {

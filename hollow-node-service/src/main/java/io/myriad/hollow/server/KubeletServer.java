@@ -14,9 +14,11 @@ import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.metrics.HeapShare;
 
-/** The HTTPS server of all kubelets of the process. Each request is handled on a virtual thread of its own. */
+/**
+ * The HTTPS server shared by all simulated kubelets of this process. Each request is handled on its own virtual thread.
+ */
 public final class KubeletServer implements AutoCloseable {
-    /** Sessions and followed logs may use a quarter of the heap share of the nodes. */
+    /** Sessions and followed logs may use a quarter of this service's heap share. */
     private static final int HEAP_SHARE_DIVISOR = 4;
     private static final int EVENT_LOOPS = 2;
 
@@ -39,13 +41,13 @@ public final class KubeletServer implements AutoCloseable {
     }
 
     /**
-     * Starts serving.
+     * Starts the server.
      *
-     * @param pages what every component serves
-     * @param authorizer who may use the kubelets' API
-     * @param nodes whether a name is that of a node of this process
+     * @param pages the endpoints that every component serves
+     * @param authorizer authorizes clients of the kubelet API
+     * @param nodes tests whether this process simulates the named node
      * @param programs runs the commands of containers
-    * @throws IOException when the port cannot be had or the files cannot be read; the message says which
+     * @throws IOException if the port cannot be bound or the TLS files cannot be read; the message says which
      */
     public static KubeletServer start(Serving serving, ComponentPages pages, ClientAuthorizer authorizer,
             PodReader pods, Predicate<String> nodes, ProgramExecutor programs, InstantSource clock,
@@ -55,12 +57,12 @@ public final class KubeletServer implements AutoCloseable {
         return server;
     }
 
-    /** The port that is listened on. */
+    /** Returns the bound port. */
     public int port() {
         return port.port();
     }
 
-    /** A pod is not what it was: who follows it wants to know. Cheap if nobody does; any thread. */
+    /** Notifies the log followers of a pod that it has changed. Cheap if there are none. Thread-safe. */
     public void podChanged(String namespace, String name) {
         followers.podChanged(namespace, name);
     }

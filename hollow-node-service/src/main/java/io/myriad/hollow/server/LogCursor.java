@@ -7,11 +7,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * How far a client has read a log. A client that does not read is not behind on anything that would have to be kept for
- * it. For one thread at a time.
+ * A client's read position in a log. Lines are computed on demand, so nothing is buffered for a slow client. Not
+ * thread-safe.
  */
 final class LogCursor {
-    /** How much is taken from a log at a time. */
+    /** The target size of one read. */
     static final int CHUNK_BYTES = 64 << 10;
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSSX ")
             .withZone(ZoneOffset.UTC);
@@ -36,12 +36,12 @@ final class LogCursor {
         return log;
     }
 
-    /** More is known of the container's run. */
+    /** Switches to a log with newer information about the container's run. */
     void update(ContainerLog now) {
         log = now;
     }
 
-    /** The next lines that are there, some {@link #CHUNK_BYTES}; empty if there are none. */
+    /** Returns the next available lines, about {@link #CHUNK_BYTES} at most; empty if there are none. */
     byte[] read(Instant now) {
         ByteArrayOutputStream chunk = new ByteArrayOutputStream();
         for (long lines = log.lines(now); next < lines && bytesLeft > 0 && chunk.size() < CHUNK_BYTES; next++) {
@@ -54,7 +54,7 @@ final class LogCursor {
         return chunk.toByteArray();
     }
 
-    /** Whether nothing will follow. */
+    /** Whether the end of the log has been reached and no more lines will be written. */
     boolean isAtEnd(Instant now) {
         return bytesLeft == 0 || log.run().finished() != null && next >= log.lines(now);
     }

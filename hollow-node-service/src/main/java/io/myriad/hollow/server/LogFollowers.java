@@ -22,13 +22,13 @@ import io.myriad.control.serving.ServerExchange;
 import io.myriad.hollow.program.MemoryPool;
 
 /**
- * Sends new lines to all who follow a log, with a single timer. Who does not read gets nothing until it does: what it has
- * missed is computed then. Thread-safe.
+ * Sends new lines to all clients that follow a log, using a single timer. A client that is not reading is skipped; its
+ * missed lines are computed when it resumes. Thread-safe.
  */
 final class LogFollowers {
     private static final Logger log = LoggerFactory.getLogger(LogFollowers.class);
 
-    /** How many there can be. */
+    /** Maximum number of concurrent followers. */
     static final int FOLLOWERS_MAX = 2_048;
     private static final long TICK_MILLIS = 500;
     private static final long RETRY_MILLIS = 1_000;
@@ -39,7 +39,7 @@ final class LogFollowers {
 
         void read(byte[] lines);
 
-        /** The container has ended, and the client has all of its log. */
+        /** Called when the container has exited and the client has received the whole log. */
         void end();
     }
 
@@ -81,7 +81,7 @@ final class LogFollowers {
         return size.get();
     }
 
-    /** Makes room for one more until its connection is closed, or refuses it. */
+    /** Reserves capacity for a follower until its connection closes, or rejects it with status 429. */
     void admit(ServerExchange exchange, String namespace, ContainerLog followed) {
         if (size.incrementAndGet() > FOLLOWERS_MAX) {
             size.decrementAndGet();
@@ -98,7 +98,7 @@ final class LogFollowers {
         });
     }
 
-    /** Sends a client the log from where the cursor is until the container ends. After {@link #admit}. */
+    /** Streams the log from the cursor's position until the container exits. Call {@link #admit} first. */
     void add(String namespace, String pod, String container, Reader client, LogCursor cursor) {
         PodName name = new PodName(namespace, pod);
         Follower follower = new Follower(container, client, cursor);
@@ -113,10 +113,10 @@ final class LogFollowers {
                 return all.isEmpty() ? null : all;
             });
         });
-        podChanged(namespace, pod); // it may have while nobody listened
+        podChanged(namespace, pod); // the pod may have changed before the follower was registered
     }
 
-    /** A pod is not what it was. */
+    /** Updates the followers of a pod that has changed. */
     void podChanged(String namespace, String name) {
         List<Follower> concerned = followers.isEmpty() ? null : followers.get(new PodName(namespace, name));
         if (concerned != null) {
@@ -124,7 +124,7 @@ final class LogFollowers {
                 try {
                     look(pods.pod(namespace, name), concerned);
                 } catch (StatusException | TransportException e) {
-                    // Nobody would say again that the container has ended.
+                    // Retry, since no further event would report that the container has exited.
                     timer.schedule(() -> podChanged(namespace, name), RETRY_MILLIS, TimeUnit.MILLISECONDS);
                 } catch (RuntimeException | Error e) {
                     log.warn("Failed to update the logs of pod {}/{}", namespace, name, e);
@@ -149,7 +149,7 @@ final class LogFollowers {
                 if (follower.client.channel().isWritable()) {
                     try {
                         send(follower, clock.instant());
-                    } catch (RuntimeException | Error e) { // else the others would get nothing more either
+                    } catch (RuntimeException | Error e) { // an uncaught error would stop the timer for all other followers
                         log.warn("Failed to send the log of {}", follower.container, e);
                         follower.client.channel().close();
                     }

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.Timestamps;
 
 /**
- * Which part of a container's log a client wants, as the fields of PodLogOptions.
+ * The PodLogOptions of a log request.
  *
- * @param since lines from before are left out; null for none
- * @param tailLines how many lines at the end at most, or -1
- * @param limitBytes after how many bytes the log is cut off, or -1
- * @param empty the client wants the error stream alone, where containers here write nothing
+ * @param since older lines are omitted; null for no limit
+ * @param tailLines the maximum number of lines from the end of the log, or -1
+ * @param limitBytes the maximum size of the response, or -1
+ * @param empty whether only stderr is requested, which is always empty for simulated containers
  */
 record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullable Instant since, long tailLines,
         long limitBytes, boolean empty) {
     private static final List<String> STREAMS = List.of("All", "Stdout", "Stderr");
 
-    /** @throws Refusal when a value is not possible */
+    /** @throws Refusal if a value is invalid */
     static LogOptions parse(Map<String, List<String>> query, Instant now) {
         long tail = number(query, text(query, "tailLines").isEmpty() ? "tail" : "tailLines", 0);
         long sinceSeconds = number(query, "sinceSeconds", 1);

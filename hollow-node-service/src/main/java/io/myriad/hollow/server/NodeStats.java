@@ -15,8 +15,8 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.model.simulation.SimulatedUsage;
 
 /**
- * What a node and its pods use, as {@code /stats/summary} and {@code /metrics/resource} tell it. What a container has used
- * by now follows from its start.
+ * The resource usage of a node and its pods, for {@code /stats/summary} and {@code /metrics/resource}. A container's
+ * cumulative usage is computed from its start time.
  */
 record NodeStats(String node, List<ObjectNode> pods, Instant now) {
     private static final long NANOS_PER_MILLI_CORE = 1_000_000;
@@ -24,7 +24,7 @@ record NodeStats(String node, List<ObjectNode> pods, Instant now) {
             List.of("cpu_usage_seconds_total", "counter", "Cumulative cpu time consumed by the %s in core-seconds"),
             List.of("memory_working_set_bytes", "gauge", "Current working set of the %s in bytes"));
 
-    /** The summary as a kubelet gives it. */
+    /** Returns the summary in the kubelet's format. */
     ObjectNode summary() {
         ObjectNode summary = JsonNodeFactory.instance.objectNode();
         Instant started = pods.stream().map(pod -> time(pod.path("status").path("startTime"))).min(Instant::compareTo)
@@ -87,7 +87,7 @@ record NodeStats(String node, List<ObjectNode> pods, Instant now) {
         return text.isString() ? Timestamps.parse(text.asString()) : Instant.EPOCH;
     }
 
-    /** The same for Prometheus and metrics servers. */
+    /** Returns the usage in Prometheus text format, for Prometheus and metrics-server. */
     String metrics() {
         JsonNode summary = summary();
         StringBuilder text = new StringBuilder();

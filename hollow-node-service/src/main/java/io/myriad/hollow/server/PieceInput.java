@@ -5,13 +5,13 @@ import java.io.InputStream;
 
 import org.jspecify.annotations.Nullable;
 
-/** An input that comes in pieces. A read returns what is there, and blocks only if there is nothing. */
+/** An input stream over a sequence of chunks. A read returns the available bytes, and blocks only if there are none. */
 abstract class PieceInput extends InputStream {
     private byte[] piece = new byte[0];
     private int at;
     private boolean ended;
 
-    /** Waits for the next piece; null at the end. */
+    /** Blocks for the next chunk. Returns null at the end of the input. */
     abstract byte @Nullable [] next() throws IOException;
 
     private boolean isAtEnd() throws IOException {

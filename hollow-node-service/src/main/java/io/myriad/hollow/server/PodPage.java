@@ -22,7 +22,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a simulated pod answers to HTTP requests on any port: a page that names the pod and repeats the request.
+ * The HTTP response of a simulated pod on any port: a page that names the pod and echoes the request.
  *
  * @param node the pod's node
  */
@@ -33,12 +33,12 @@ record PodPage(String namespace, String pod, String node, String port) {
                 + method + " " + target + "\n";
     }
 
-    /** A connection to the pod, without a network between. For one thread. */
+    /** An in-memory connection to the pod. Not thread-safe. */
     final class Connection {
         private final EmbeddedChannel server = new EmbeddedChannel(new HttpServerCodec(),
                 new HttpServerKeepAliveHandler(), new HttpServerExpectContinueHandler(), new Handler());
 
-        /** What the pod answers to these bytes; empty as long as they are no whole request. */
+        /** Feeds request bytes to the pod and returns its response bytes; empty until a request is complete. */
         byte[] answer(byte[] request) {
             if (!server.isOpen()) {
                 return new byte[0];
@@ -52,7 +52,7 @@ record PodPage(String namespace, String pod, String node, String port) {
             return ByteBufUtil.getBytes(answer);
         }
 
-        /** Whether the pod has ended the connection. */
+        /** Whether the pod has closed the connection. */
         boolean isClosed() { return !server.isOpen(); }
 
         void close() {
@@ -60,7 +60,7 @@ record PodPage(String namespace, String pod, String node, String port) {
         }
     }
 
-    /** Discards the body of a request, and answers at its end. */
+    /** Discards the request body and responds when it is complete. */
     private final class Handler extends SimpleChannelInboundHandler<HttpObject> {
         private @Nullable HttpRequest current;
 

@@ -5,20 +5,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the server reads from the API. Calls wait for the answer; thread-safe. */
+/** The API reads that the kubelet server needs. Calls block. Thread-safe. */
 public interface PodReader {
-    /** A pod of one of the process' nodes, or null. */
+    /** Returns a pod on one of this process's nodes, or null. */
     @Nullable
     ObjectNode pod(String namespace, String name);
 
-    /** All pods of a node. */
+    /** Returns all pods of a node. */
     List<ObjectNode> pods(String node);
 
-    /** A ConfigMap, or null. */
+    /** Returns a ConfigMap, or null if it does not exist. */
     @Nullable
     ObjectNode configMap(String namespace, String name);
 
-    /** A Secret, or null. */
+    /** Returns a Secret, or null if it does not exist. */
     @Nullable
     ObjectNode secret(String namespace, String name);
 }

@@ -1,12 +1,12 @@
 package io.myriad.hollow.server;
 
-/** Why a request is not served; the client gets the message as plain text, in a kubelet's words. */
+/** Rejects a request. The client receives the message as plain text, worded as by a kubelet. */
 final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     final int code;
 
-    /** @param code HTTP's */
+    /** @param code the HTTP status code */
     Refusal(int code, String message) {
         super(message, null, false, false);
         this.code = code;

@@ -5,11 +5,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last handler of a session: disconnects a client that sends malformed frames, or does not read the replies. */
+/**
+ * The last handler in a session's pipeline. Disconnects a client that sends malformed frames or does not read the
+ * replies.
+ */
 final class SessionGuard extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(SessionGuard.class);
 
-    /** Replies to pings and forwarded requests that wait for the client. */
+    /** Limit on buffered replies to pings and port-forwarded requests. */
     private static final int UNSENT_BYTES_MAX = 1 << 20;
 
     @Override

@@ -28,13 +28,16 @@ import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.shell.ProgramTime;
 import io.myriad.hollow.shell.Shell;
 
-/** Commands in containers, attached clients and forwarded ports. Thread-safe. */
+/** Serves exec, attach and port-forward sessions. Thread-safe. */
 final class Sessions {
-    /** How many there can be. */
+    /** Maximum number of concurrent sessions. */
     static final int SESSIONS_MAX = 1_024;
-    /** How many there can be in one namespace, so that others keep some. */
+    /** Maximum number of sessions in one namespace, which leaves capacity for other namespaces. */
     static final int NAMESPACE_SESSIONS_MAX = 768;
-    /** How often a client is probed whose input is not being read, as its leaving would go unnoticed. */
+    /**
+     * The interval for probing a client whose input is not being read, since its disconnect would otherwise go
+     * unnoticed.
+     */
     private static final int PROBE_SECONDS = 2;
     private static final String TUNNEL = "SPDY/3.1+" + SpdyPortForward.PROTOCOL;
 
@@ -61,7 +64,7 @@ final class Sessions {
         return size;
     }
 
-    /** Counts a session until its connection is closed, or refuses it. */
+    /** Counts a session until its connection closes, or rejects it with status 429. */
     private void admit(ServerExchange exchange, JsonNode pod) {
         String namespace = namespace(pod);
         synchronized (this) {
@@ -85,7 +88,7 @@ final class Sessions {
         return pod.path("metadata").path("namespace").asString("");
     }
 
-    /** Runs the command of a request in a container. */
+    /** Runs the command of an exec request in a container. */
     void exec(ServerExchange exchange, JsonNode pod, String name) {
         JsonNode container = running(pod, name);
         List<String> command = exchange.query().getOrDefault("command", List.of());
@@ -97,14 +100,14 @@ final class Sessions {
                 (in, client) -> run(pod, container, shell -> shell.run(command), streams, in, client));
     }
 
-    /** Connects a client to a container: to a shell if it has an open input, else to its log. */
+    /** Attaches a client to a container: to a shell if stdin is open, otherwise to its log. */
     void attach(ServerExchange exchange, JsonNode pod, String name) {
         JsonNode container = running(pod, name);
         Set<CommandStream> streams = streams(exchange.query());
         if (streams.contains(CommandStream.STDIN) && container.path("stdin").asBoolean(false)) {
             start(exchange, pod, streams, (in, client) -> run(pod, container, shell -> {
                 shell.run(List.of("sh"));
-                return 0; // who is attached does not learn how the container's program ended
+                return 0; // attach does not report the exit code of the container's process
             }, streams, in, client));
             return;
         }
@@ -128,7 +131,7 @@ final class Sessions {
         return container;
     }
 
-    /** The streams that the client will open, beside the one for the result. */
+    /** Returns the streams that the client will open, in addition to the error stream with the result. */
     private static Set<CommandStream> streams(Map<String, List<String>> query) {
         Set<CommandStream> streams = EnumSet.noneOf(CommandStream.class);
         Map<String, CommandStream> names = Map.of("input", CommandStream.STDIN, "output", CommandStream.STDOUT, "error",
@@ -139,7 +142,7 @@ final class Sessions {
             }
         });
         if (streams.contains(CommandStream.RESIZE)) {
-            streams.remove(CommandStream.STDERR); // a terminal has one output
+            streams.remove(CommandStream.STDERR); // a TTY merges stderr into stdout
         }
         if (streams.stream().allMatch(stream -> stream == CommandStream.RESIZE)) {
             throw new Refusal(400, "you must specify at least 1 of stdin, stdout, stderr");
@@ -148,7 +151,7 @@ final class Sessions {
         return streams;
     }
 
-    /** What is done with a shell. */
+    /** An action on a shell, which returns an exit code. */
     private interface Use {
         int of(Shell shell) throws IOException, InterruptedException;
     }
@@ -209,7 +212,7 @@ final class Sessions {
         channel.closeFuture().addListener(closed -> probes.cancel(false));
     }
 
-    /** Forwards ports to a pod. */
+    /** Serves a port-forward request for a pod. */
     void forward(ServerExchange exchange, JsonNode pod, Function<String, PodPage> pages) {
         Upgrade upgrade = new Upgrade(exchange);
         if (upgrade.offersWebSocket(TUNNEL)) {
@@ -242,7 +245,7 @@ final class Sessions {
                 return ports;
             }
         } catch (NumberFormatException malformed) {
-            // Said below.
+            // Reported below.
         }
         throw new Refusal(400, "query parameter \"port\" is required, with ports from 1 to 65535");
     }

@@ -13,7 +13,10 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.spdy.SpdyHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** A command's streams over SPDY: the client opens one for each, and the command begins when all are there. */
+/**
+ * The streams of a remote command over SPDY. The client opens one SPDY stream for each, and the command starts once all
+ * are open.
+ */
 final class SpdyCommand extends SpdyStreams implements CommandClient {
     static final String PROTOCOL = "v4.channel.k8s.io";
     private static final int LINGER_SECONDS = 10;
@@ -24,8 +27,8 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
     private final Map<CommandStream, Integer> streams = new EnumMap<>(CommandStream.class);
 
     /**
-     * @param wanted the streams that the client has announced
-     * @param program starts the command, which runs elsewhere
+     * @param wanted the streams that the client has requested
+     * @param program starts the command on another thread
      */
     SpdyCommand(Channel channel, Set<CommandStream> wanted, ClientInput input, Consumer<CommandClient> program) {
         super(channel);
@@ -89,7 +92,7 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
         synchronized (streams) {
             streams.values().forEach(this::finish);
         }
-        // The client closes the connection when it has read all streams to their ends.
+        // The client closes the connection after reading all streams to the end; this is the fallback.
         channel.eventLoop().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -7,16 +7,16 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Passes SPDY on unchanged, and fails for a control frame that is too long. Netty's decoder inflates and parses control
- * frames of up to 16 MiB.
+ * Passes SPDY bytes through unchanged, and fails on an oversized control frame. Without it, Netty's decoder would
+ * inflate and parse control frames of up to 16 MiB.
  */
 final class SpdyFrameLimit extends ChannelInboundHandlerAdapter {
-    /** The headers of Kubernetes' streams are a hundred bytes long. */
+    /** The headers of Kubernetes streams take about a hundred bytes. */
     static final int CONTROL_BYTES_MAX = 4 << 10;
     private static final int HEADER_BYTES = 8;
     private static final int LENGTH_MASK = 0xff_ffff;
 
-    /** The bytes of the next header that have come; its first bit marks a control frame. */
+    /** The bytes of the next frame header received so far. The first bit marks a control frame. */
     private long header;
     private int headerBytes;
     private int payloadLeft;

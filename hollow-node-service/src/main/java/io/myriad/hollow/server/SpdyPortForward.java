@@ -9,8 +9,8 @@ import io.netty.handler.codec.spdy.SpdyHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwarded ports over SPDY. For each connection the client opens two streams with the same request number: one for
- * errors, which stays empty, then one for the data.
+ * Port forwarding over SPDY. For each connection the client opens two streams with the same request ID: an error
+ * stream, which stays empty, and then a data stream.
  */
 final class SpdyPortForward extends SpdyStreams {
     static final String PROTOCOL = "portforward.k8s.io";
@@ -18,7 +18,7 @@ final class SpdyPortForward extends SpdyStreams {
     private final Function<String, PodPage> pages;
     private final Map<String, Integer> errorStreams = new HashMap<>();
 
-    /** @param pages what answers on a port */
+    /** @param pages returns the responder for a port */
     SpdyPortForward(Channel channel, Function<String, PodPage> pages) {
         super(channel);
         this.pages = pages;

@@ -24,21 +24,21 @@ import io.netty.handler.codec.spdy.SpdySynStreamFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams that a client opens over SPDY. As in Kubernetes' own implementation there is no flow control: the client
- * sends no window updates, and expects none.
+ * Manages the streams that a client opens over SPDY. As in Kubernetes' implementation, there is no flow control: the
+ * client neither sends nor expects window updates.
  */
 abstract class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
-    /** Streams of one connection that are open. */
+    /** Maximum number of open streams per connection. */
     static final int STREAMS_MAX = 256;
 
-    /** Takes what a client sends on a stream. */
+    /** Receives the client's data on a stream. */
     interface Receiver {
-        /** Of a stream on which the client has nothing to say. */
+        /** The receiver for a stream on which the client sends no data. */
         Receiver NONE = new Receiver() {};
 
         default void received(byte[] bytes) {}
 
-        /** The client sends nothing more. */
+        /** Called when the client half-closes the stream. */
         default void ended() {}
     }
 
@@ -49,7 +49,7 @@ abstract class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         this.channel = channel;
     }
 
-    /** The client opens a stream; null refuses it. On the event loop. */
+    /** Called on the event loop when the client opens a stream. Returns null to reject it. */
     abstract @Nullable Receiver opened(int stream, SpdyHeaders headers);
 
     @Override
@@ -69,7 +69,7 @@ abstract class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
                 }
                 streams.put(open.streamId(), receiver);
                 SpdySynReplyFrame reply = new DefaultSpdySynReplyFrame(open.streamId());
-                // Without any header Netty leaves the whole block out, which Go's implementation cannot read.
+                // Netty omits an empty header block, which the Go implementation cannot parse.
                 reply.headers().set("server", "kubelet");
                 ctx.writeAndFlush(reply);
                 if (open.isLast()) {
@@ -104,12 +104,12 @@ abstract class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         Map.copyOf(streams).keySet().forEach(this::end);
     }
 
-    /** Sends bytes on a stream. Any thread. */
+    /** Sends bytes on a stream. Thread-safe. */
     final ChannelFuture send(int stream, byte[] bytes) {
         return channel.writeAndFlush(new DefaultSpdyDataFrame(stream, Unpooled.wrappedBuffer(bytes)));
     }
 
-    /** Sends nothing more on a stream. Any thread. */
+    /** Half-closes a stream. Thread-safe. */
     final ChannelFuture finish(int stream) {
         return channel.writeAndFlush(new DefaultSpdyDataFrame(stream).setLast(true));
     }

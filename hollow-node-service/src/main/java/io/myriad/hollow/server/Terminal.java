@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A terminal's side of a program: shows what is typed, and gives it to the program a line at a time. Lines can be corrected
- * with backspace; Ctrl-C abandons one, Ctrl-D ends the input.
+ * A TTY line discipline: echoes the input and passes it to the program line by line. Backspace edits the line, Ctrl-C
+ * discards it, and Ctrl-D ends the input.
  */
 final class Terminal extends PieceInput {
     private static final int LINE_BYTES_MAX = 4 << 10;
@@ -22,15 +22,15 @@ final class Terminal extends PieceInput {
     private final OutputStream screen;
 
     /**
-     * @param keys what is typed
-     * @param screen where it is shown, with the program's output
+     * @param keys the client's keystrokes
+     * @param screen receives the echo and the program's output
      */
     Terminal(InputStream keys, OutputStream screen) {
         this.keys = keys;
         this.screen = screen;
     }
 
-    /** Where a program writes: its lines begin at the left. */
+    /** Returns the program's output stream, which translates LF to CRLF. */
     OutputStream output() {
         return new OutputStream() {
             @Override
@@ -89,7 +89,7 @@ final class Terminal extends PieceInput {
         byte[] typed = line.toByteArray();
         int end = typed.length;
         while (end > 0 && (typed[--end] & 0xc0) == 0x80) {
-            // a character of UTF-8 goes as a whole
+            // erase all bytes of a UTF-8 character
         }
         if (typed.length > 0) {
             line.reset();
@@ -98,7 +98,7 @@ final class Terminal extends PieceInput {
         }
     }
 
-    /** Arrows and the like: ESC [ ... letter. */
+    /** Skips an escape sequence, such as that of an arrow key: ESC [ ... letter. */
     private void skipSequence() throws IOException {
         int key = keys.read();
         if (key == '[' || key == 'O') {

@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
 import io.myriad.control.serving.RequestHandler;
 import io.myriad.control.serving.ServerExchange;
 
-/** Switches a connection from HTTP to the protocol that its request asks for. */
+/** Upgrades an HTTP connection to the protocol that the client requests. */
 final class Upgrade {
     private static final Logger log = LoggerFactory.getLogger(Upgrade.class);
 
-    /** A client sends larger inputs in several messages. */
+    /** Maximum WebSocket message size. Clients split larger input into several messages. */
     private static final int MESSAGE_BYTES_MAX = 1 << 20;
     private static final String STREAM_PROTOCOL = "X-Stream-Protocol-Version";
 
@@ -47,7 +47,7 @@ final class Upgrade {
         this.headers = exchange.headers();
     }
 
-    /** Makes the handlers of the connection once it speaks the new protocol. On its event loop. */
+    /** Creates the connection's handlers after the upgrade. Called on its event loop. */
     interface Handlers {
         List<ChannelHandler> of(Channel channel);
     }
@@ -59,7 +59,7 @@ final class Upgrade {
                 && headers.contains(HttpHeaderNames.SEC_WEBSOCKET_KEY) && offers("Sec-WebSocket-Protocol", protocols);
     }
 
-    /** Whether the client offers SPDY with this protocol of Kubernetes' in it. */
+    /** Whether the client offers SPDY with the given Kubernetes stream protocol. */
     boolean offersSpdy(String protocol) {
         return headers.get(HttpHeaderNames.UPGRADE, "").toUpperCase(Locale.ROOT).equals("SPDY/3.1")
                 && offers(STREAM_PROTOCOL, protocol);
@@ -71,12 +71,12 @@ final class Upgrade {
                 .anyMatch(known::contains);
     }
 
-    /** Whether the client asks for any other protocol. */
+    /** Whether the request has an Upgrade header. */
     boolean isRequested() {
         return headers.contains(HttpHeaderNames.UPGRADE);
     }
 
-    /** What a client is told that offers nothing that is known. */
+    /** Returns the error for a client that offers no supported protocol. */
     Refusal refusal() {
         return isRequested()
                 ? new Refusal(403, "unable to upgrade: unable to negotiate protocol")
@@ -109,7 +109,7 @@ final class Upgrade {
             spdy().forEach(pipeline::addLast);
             handlers.of(channel).forEach(pipeline::addLast);
             pipeline.addLast(new SessionGuard());
-            pipeline.remove(HttpServerCodec.class); // what it has read already goes to the handlers behind it
+            pipeline.remove(HttpServerCodec.class); // its buffered bytes are passed to the following handlers
         });
     }
 
@@ -126,7 +126,7 @@ final class Upgrade {
         });
     }
 
-    /** The handlers that turn bytes into the frames of SPDY. */
+    /** Returns the handlers that decode and encode SPDY frames. */
     static List<ChannelHandler> spdy() {
         return List.of(new SpdyFrameLimit(), new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     }

@@ -17,16 +17,16 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
-/** A command's streams over a WebSocket: the first byte of a message is the stream's number. */
+/** The streams of a remote command over a WebSocket. The first byte of each message is the channel number. */
 final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame> implements CommandClient {
-    /** The subprotocols in the order of preference; the fifth adds the end of a stream. */
+    /** The subprotocols in order of preference. Version 5 adds a signal to close a stream. */
     static final String PROTOCOLS = "v5.channel.k8s.io,v4.channel.k8s.io";
     private static final int CLOSE_STREAM = 255;
 
     private final Channel channel;
     private final ClientInput input;
 
-    /** @param program starts the command, which runs elsewhere */
+    /** @param program starts the command on another thread */
     WebSocketCommand(Channel channel, ClientInput input, Consumer<CommandClient> program) {
         this.channel = channel;
         this.input = input;

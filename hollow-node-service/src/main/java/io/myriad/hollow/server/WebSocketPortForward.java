@@ -16,18 +16,19 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
 /**
- * Forwarded ports over a WebSocket, as client libraries use it: a connection to each port. The first byte of a message is
- * twice the port's position, plus one for errors. Both begin with a message that has the port's number.
+ * Port forwarding over a WebSocket, as client libraries use it: one connection per port. The first byte of a message is
+ * the channel: twice the port's index for data, plus one for errors. Each channel starts with a message that holds the
+ * port number.
  */
 final class WebSocketPortForward extends SimpleChannelInboundHandler<WebSocketFrame> {
     static final String PROTOCOL = "v4.channel.k8s.io";
-    /** More do not fit into the first byte. */
+    /** The channel numbers of more ports would not fit into one byte. */
     static final int PORTS_MAX = 127;
 
     private final List<Integer> ports;
     private final List<PodPage.Connection> connections;
 
-    /** @param pages what answers on a port */
+    /** @param pages returns the responder for a port */
     WebSocketPortForward(List<Integer> ports, Function<String, PodPage> pages) {
         this.ports = ports;
         this.connections = ports.stream().map(port -> pages.apply(port.toString()).new Connection()).toList();

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
-/** Carries another protocol in the binary messages of a WebSocket. */
+/** Tunnels another protocol through the binary messages of a WebSocket. */
 final class WebSocketTunnel extends MessageToMessageCodec<WebSocketFrame, ByteBuf> {
     WebSocketTunnel() {
         super(WebSocketFrame.class, ByteBuf.class);

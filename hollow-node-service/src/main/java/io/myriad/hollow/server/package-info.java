@@ -1,7 +1,7 @@
 /**
- * The kubelets' API for all nodes of the process: logs, commands in containers, forwarded ports, usage. It reads pods from
- * the API server when it is asked, so that nothing of a pod is kept for it. {@code docs/design/kubelet-server.md} has
- * the reasons.
+ * The kubelet API for all nodes of this process: logs, exec, attach, port forwarding and resource usage. Pods are read
+ * from the API server on demand, so this package keeps no per-pod state. {@code docs/design/kubelet-server.md} explains
+ * the design.
  */
 @NullMarked
 package io.myriad.hollow.server;

@@ -4,17 +4,20 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** Computes arithmetic expressions with the operators of C, on integers of 64 bits. For one expression. */
+/**
+ * Evaluates a shell arithmetic expression, with C's operators on 64-bit integers. Each instance is used for one
+ * expression.
+ */
 final class Arithmetic {
     private static final int DEPTH_MAX = 50;
-    /** Operators with two sides, those that bind least first; longer ones before those that they begin with. */
+    /** Binary operators in ascending order of precedence; longer operators come before their prefixes. */
     private static final List<List<String>> LEVELS = List.of(List.of("||"), List.of("&&"), List.of("|"), List.of("^"),
             List.of("&"), List.of("==", "!="), List.of("<=", ">=", "<", ">"), List.of("<<", ">>"), List.of("+", "-"),
             List.of("*", "/", "%"));
     private static final List<String> ASSIGNMENTS = List.of("=", "+=", "-=", "*=", "/=", "%=", "<<=", ">>=", "&=",
             "|=", "^=");
 
-    /** The variables that expressions may use. */
+    /** Access to the shell variables in an expression. */
     interface Names {
         @Nullable
         String get(String name) throws ShellException;
@@ -26,7 +29,7 @@ final class Arithmetic {
     private final Names names;
     private int at;
     private int depth;
-    /** More than 0 in a part whose value does not count, and which must have no effect. */
+    /** Positive inside a short-circuited operand, which must have no side effects. */
     private int skipped;
 
     private Arithmetic(String expression, Names names) {

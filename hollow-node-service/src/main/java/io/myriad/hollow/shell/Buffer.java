@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 import io.myriad.hollow.program.Budget;
 
-/** Output that is kept, and charged to the budget until it is closed. */
+/** An in-memory output stream, charged to the budget until it is closed. */
 final class Buffer extends OutputStream {
     private final Budget budget;
     private final Budget.Holding memory;
@@ -51,7 +51,7 @@ final class Buffer extends OutputStream {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** What was written, to be read. */
+    /** Returns a stream that reads the buffered bytes. */
     InputStream input() {
         return new ByteArrayInputStream(content());
     }

@@ -3,8 +3,8 @@ package io.myriad.hollow.shell;
 import java.io.IOException;
 import java.util.List;
 
-/** A command that is a part of the shell, as it changes it. */
+/** A shell built-in: a command that can change the state of the shell. */
 interface BuiltIn {
-    /** @param words its name and its arguments */
+    /** @param words the command name and its arguments */
     int run(Interpreter shell, List<String> words) throws IOException, InterruptedException;
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import io.myriad.hollow.shell.Interpreter.Option;
 import io.myriad.hollow.shell.JumpException.Target;
 
-/** The commands that are a part of the shell. */
+/** The shell's built-in commands. */
 final class BuiltIns {
     static final Map<String, BuiltIn> TABLE = Map.ofEntries(
             Map.entry(":", (shell, words) -> 0),
@@ -42,7 +42,7 @@ final class BuiltIns {
 
     private BuiltIns() {}
 
-    /** Receives the names of variables. */
+    /** Sets an attribute, such as exported or read-only, on a variable. */
     private interface Mark {
         void of(String name);
     }
@@ -54,7 +54,7 @@ final class BuiltIns {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // told below
+            // reported below
         }
         throw new ShellException("Illegal number: " + word);
     }
@@ -70,7 +70,7 @@ final class BuiltIns {
         throw new JumpException(target, words.size() == 1 ? 1 : number(words.get(1)));
     }
 
-    /** Without a program, only redirections have an effect, and they stay. */
+    /** Implements {@code exec}. Without a program it only makes its redirections permanent. */
     private static int exec(Interpreter shell, List<String> words) throws IOException, InterruptedException {
         if (words.size() == 1) {
             return 0;
@@ -141,7 +141,7 @@ final class BuiltIns {
         return 0;
     }
 
-    /** Switches a shell's options, and returns what follows them. */
+    /** Applies shell options and returns the remaining words. */
     static List<String> options(Interpreter shell, List<String> words) throws ShellException {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
@@ -188,7 +188,7 @@ final class BuiltIns {
         return 0;
     }
 
-    /** Reads a line into variables. The last one gets what is left. */
+    /** Implements {@code read}: splits a line into variables. The last variable gets the rest of the line. */
     private static int read(Interpreter shell, List<String> words) throws IOException {
         boolean raw = words.size() > 1 && words.get(1).equals("-r");
         List<String> names = words.subList(raw ? 2 : 1, words.size());
@@ -210,7 +210,7 @@ final class BuiltIns {
         }
     }
 
-    /** Returns false if the input ends before the line does. */
+    /** Reads one line. Returns false if the input ends before a newline. */
     private static boolean readLine(Interpreter shell, boolean raw, Buffer line) throws IOException {
         for (int next = shell.in.read(); next >= 0; next = shell.in.read()) {
             shell.budget.spend(1);
@@ -232,7 +232,7 @@ final class BuiltIns {
         shell.budget.spend(path.length());
         String directory = Invocation.absolute(shell.directory, path);
         if (!shell.sandbox.isDirectory(directory)) {
-            shell.sandbox.lose(); // the image may have it
+            shell.sandbox.lose(); // it may exist in the real image
             return shell.fail("cd: can't cd to " + path);
         }
         shell.directory = directory;
@@ -240,12 +240,12 @@ final class BuiltIns {
         return 0;
     }
 
-    /** Looks for a program, or runs one whatever functions are called. */
+    /** Implements {@code command}: looks up a program, or runs one bypassing shell functions. */
     private static int command(Interpreter shell, List<String> words) throws IOException, InterruptedException {
         if (words.size() == 3 && words.get(1).equals("-v")) {
             String name = words.get(2);
             if (!TABLE.containsKey(name) && !Programs.TABLE.containsKey(name)) {
-                shell.sandbox.lose(); // the image may have it
+                shell.sandbox.lose(); // it may exist in the real image
                 return 127;
             }
             shell.out.write(Sandbox.bytes((TABLE.containsKey(name) ? "" : "/bin/") + name + "\n"));
@@ -254,7 +254,7 @@ final class BuiltIns {
         return words.size() == 1 ? 0 : shell.execute(words.subList(1, words.size()), Map.of());
     }
 
-    /** Signals do not come; commands for the end of the shell are kept. */
+    /** Implements {@code trap}. Signals are never delivered, so only the EXIT trap is stored. */
     private static int trap(Interpreter shell, List<String> words) {
         List<String> events = words.subList(Math.min(2, words.size()), words.size());
         if (events.contains("EXIT") || events.contains("0")) {

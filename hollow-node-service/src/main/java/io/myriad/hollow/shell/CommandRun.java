@@ -19,26 +19,26 @@ import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
 
 /**
- * What becomes of a container that runs its own command, as far as {@link Shell} has its programs. The command runs at once, in
- * a time of its own that skips what it sleeps.
+ * The simulated result of a container's command, if {@link Shell} supports its programs. The command runs immediately
+ * in virtual time, so sleeping takes no real time.
  *
- * @param lines what it prints
- * @param duration how long it runs
+ * @param lines its output
+ * @param duration its run time in virtual time
  */
 public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
-    /** What is printed after so much is not shown. */
+    /** Output beyond this size is discarded. */
     private static final int BYTES_MAX = 256 << 10;
-    /** Programs that do more than this have not ended by then. */
+    /** A command that exceeds this work limit is treated as never terminating. */
     public static final long WORK_MAX = 2_000_000;
-    /** The exit code of a program that is killed because it needs too much memory. */
+    /** The exit code of a program that is killed for exceeding the memory limit. */
     private static final int KILLED = 137;
-    /** The program of the image that is called so. It waits for ever. */
+    /** The entrypoint of the pause image, which never exits. */
     private static final String PAUSE = "pause";
 
-    /** A line, and when it was written. */
+    /** An output line with its timestamp. */
     public record Line(Instant time, String text) {}
 
-    /** The command of a container in a pod's spec; empty if it is that of an image which is not known. */
+    /** Returns a container's command and arguments; empty if it runs the unknown entrypoint of its image. */
     public static List<String> words(JsonNode container) {
         List<String> words = Stream.of("command", "args").flatMap(field -> container.path(field).valueStream())
                 .map(word -> word.asString("")).toList();
@@ -49,9 +49,9 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
     }
 
     /**
-     * Runs the command of a container.
+     * Runs a container's command.
      *
-     * @return null if it needs anything that is not known
+     * @return null if the command depends on anything that is not simulated
      * @throws LimitException if its variables or arguments are too long
      */
     public static @Nullable CommandRun of(List<String> words, ContainerContent content, Instant started,
@@ -85,11 +85,11 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
                 : new CommandRun(List.copyOf(output.lines), Duration.between(started, output.now), exitCode);
     }
 
-    /** Keeps what is printed, and the time. */
+    /** Records the output and keeps the virtual time. */
     private static final class Output extends OutputStream implements ProgramTime {
         private final List<Line> lines = new ArrayList<>();
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        /** No program runs beyond this time. */
+        /** The upper bound of the virtual time. */
         private final Instant end;
         private Instant now;
         private int bytes;

@@ -17,10 +17,10 @@ final class Conditions {
             "!=", (left, right) -> !left.equals(right), "<", (left, right) -> left.compareTo(right) < 0, ">",
             (left, right) -> left.compareTo(right) > 0);
 
-    /** How deep parentheses and negations may be nested. */
+    /** Maximum nesting depth of parentheses and negations. */
     private static final int DEPTH_MAX = 50;
 
-    /** A test of one word. */
+    /** A unary test. */
     private interface Test {
         boolean holds(Conditions conditions, String word) throws IOException;
     }
@@ -54,7 +54,7 @@ final class Conditions {
         if (invocation.name().endsWith("[")) {
             String end = "]".repeat(invocation.name().endsWith("[[") ? 2 : 1);
             if (words.isEmpty() || !words.getLast().equals(end)) {
-                invocation.sandbox().lose(); // with two brackets, the shells that have them know more
+                invocation.sandbox().lose(); // shells with [[ support more operators than this one
                 return invocation.fail(Invocation.MISUSED, "missing " + end);
             }
             words = words.subList(0, words.size() - 1);
@@ -108,7 +108,7 @@ final class Conditions {
             throw new ShellException("argument expected");
         }
         String first = words.get(at);
-        // An operator between two words counts more than what the first word looks like.
+        // A binary operator in second position takes precedence over a first word that looks like an operator.
         BiPredicate<String, String> texts = left < 3 ? null : TEXTS.get(words.get(at + 1));
         LongPredicate numbers = left < 3 ? null : NUMBERS.get(words.get(at + 1));
         if (texts != null || numbers != null) {

@@ -6,35 +6,33 @@ import java.util.SortedMap;
 
 import tools.jackson.databind.JsonNode;
 
-/** What the programs of a container see of it. */
+/** The environment and files that a container's programs see. */
 public interface ContainerContent {
-    /** The variable with the host's name. */
     String HOSTNAME = "HOSTNAME";
-    /** The variables that images set. */
+    /** The environment variables that a typical image sets. */
     Map<String, String> IMAGE_VARIABLES = Map.of("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "HOME", "/root");
 
     String hostname();
 
-    /** The variables in the order in which they are set. */
+    /** Returns the environment variables in order of definition. */
     Map<String, String> environment();
 
-    /** Whether the container has a variable of this name whose value is not known here. */
+    /** Whether the container defines this variable but its value is not available to the simulation. */
     boolean hides(String variable);
 
-    /** The contents of the known files, by their absolute paths; of a directory without files the path ends with a slash. */
+    /** Returns the contents of the known files by absolute path. The path of an empty directory ends with a slash. */
     SortedMap<String, byte[]> files();
 
-    /** Where volumes are mounted, to which others may write too. */
+    /** Returns the mount paths of volumes, which other containers may also write to. */
     List<String> mounts();
 
-    /** Where the volumes of a pod's container are mounted. */
+    /** Returns the mount paths in a container's spec. */
     static List<String> mounts(JsonNode container) {
         return container.path("volumeMounts").valueStream().map(mount -> mount.path("mountPath").asString(""))
                 .toList();
     }
 
-    /** A path without the slashes at its end. */
     static String withoutTrailingSlashes(String path) {
         int end = path.length();
         while (end > 0 && path.charAt(end - 1) == '/') {

@@ -18,7 +18,7 @@ final class Date {
             field('p', "a"), field('R', "HH:mm"), field('S', "ss"), field('T', "HH:mm:ss"), field('y', "uu"),
             field('Y', "uuuu"), field('z', "xx"), field('Z', "'UTC'"));
 
-    /** What formatting one field costs. */
+    /** The work charged for formatting one field. */
     private static final int FIELD_WORK = 20;
 
     private Date() {}

@@ -7,15 +7,15 @@ import java.util.List;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.Word.Part;
 
-/** Makes fields of words: puts in values, splits them, and looks for files that match. For one use. */
+/** Expands words into fields: substitution, field splitting and pathname expansion. Each instance is used once. */
 final class Expansion {
     private final Interpreter shell;
     private final String separators;
     private final List<String> fields = new ArrayList<>();
-    /** The field being made, as a {@link Pattern} that takes what was quoted literally. */
+    /** The current field, as a {@link Pattern} in which quoted characters are escaped. */
     private final StringBuilder field = new StringBuilder();
     private boolean open;
-    /** A blank has ended the last field; another separator after it belongs to the same gap. */
+    /** Whether whitespace ended the last field, in which case a following separator is part of the same delimiter. */
     private boolean afterBlank;
 
     private Expansion(Interpreter shell) {
@@ -23,7 +23,7 @@ final class Expansion {
         this.separators = shell.parameters.separators();
     }
 
-    /** The fields that some words give. */
+    /** Expands words into fields. */
     static List<String> fields(Interpreter shell, List<Word> words) throws IOException, InterruptedException {
         List<String> fields = new ArrayList<>(words.size());
         for (Word word : words) {
@@ -42,19 +42,19 @@ final class Expansion {
         return fields;
     }
 
-    /** The text of a word where it is not split, such as a variable's new value. */
+    /** Expands a word without field splitting, as in a variable assignment. */
     static String text(Interpreter shell, Word word) throws IOException, InterruptedException {
         return Pattern.unquote(pattern(shell, word));
     }
 
-    /** A word as a pattern. */
+    /** Expands a word into a pattern. */
     static String pattern(Interpreter shell, Word word) throws IOException, InterruptedException {
         Expansion expansion = new Expansion(shell);
         expansion.expand(word, false, false);
         return expansion.field.toString();
     }
 
-    /** @param splitsText whether also what stands in the script is split, as an argument in braces is */
+    /** @param splitsText whether literal text is split too, as in the argument of a parameter expansion */
     private void expand(Word word, boolean splits, boolean splitsText) throws IOException, InterruptedException {
         shell.budget.spend(1L + word.parts().size());
         shell.sandbox.enter(1);
@@ -125,12 +125,12 @@ final class Expansion {
         }, variable.quoted(), splits);
     }
 
-    /** Without the shortest or longest begin or end that matches. */
+    /** Removes the shortest or longest prefix or suffix that matches the pattern. */
     private String trimmed(String value, String operator, String pattern) {
         boolean begin = operator.startsWith("#");
         boolean longest = operator.length() == 2;
         for (int i = 0; i <= value.length(); i++) {
-            shell.budget.spend(value.length() / 16 + 1L); // the copy
+            shell.budget.spend(value.length() / 16 + 1L); // the cost of copying the substring
             int length = longest ? value.length() - i : i;
             int cut = begin ? length : value.length() - length;
             if (Pattern.matches(pattern, begin ? value.substring(0, cut) : value.substring(cut), shell.budget)) {
@@ -140,7 +140,7 @@ final class Expansion {
         return value;
     }
 
-    /** All arguments of the shell: a field each if they are asked for so, or if they are not quoted. */
+    /** Expands the positional parameters. Each becomes its own field for {@code $@}, or if unquoted. */
     private void addArguments(boolean each, boolean quoted, boolean splits) {
         List<String> arguments = shell.arguments;
         if (!splits || quoted && !each) {
@@ -149,7 +149,7 @@ final class Expansion {
             return;
         }
         if (arguments.isEmpty() && field.isEmpty()) {
-            open = false; // not even the empty field that quotes make
+            open = false; // "$@" without arguments yields no field, not even an empty one
         }
         for (int i = 0; i < arguments.size(); i++) {
             if (i > 0) {

@@ -1,6 +1,6 @@
 package io.myriad.hollow.shell;
 
-/** Takes the fields of a line one by one, as {@code read} does. */
+/** Splits a line into fields one at a time, as {@code read} does. */
 final class Fields {
     private final String separators;
     private final String line;
@@ -12,7 +12,7 @@ final class Fields {
         skipBlanks();
     }
 
-    /** The work of looking for separators in a text. */
+    /** Returns the work to charge for scanning a text for separators. */
     static long work(String text, String separators) {
         return (long) text.length() * (separators.length() / 16);
     }
@@ -31,7 +31,7 @@ final class Fields {
         }
     }
 
-    /** The next field; empty when there is none. */
+    /** Returns the next field, or empty if there is none. */
     String next() {
         int start = at;
         while (at < line.length() && !separates(at)) {
@@ -46,7 +46,7 @@ final class Fields {
         return field;
     }
 
-    /** All that is left, without blanks at its end. */
+    /** Returns the rest of the line without trailing whitespace. */
     String rest() {
         int end = line.length();
         while (end > at && isBlank(end - 1)) {

@@ -12,17 +12,17 @@ final class FilePrograms {
 
     private FilePrograms() {}
 
-    /** The arguments that are no options. */
+    /** Returns the arguments that are not options. */
     private static List<String> paths(Invocation invocation) {
         return invocation.arguments().stream().filter(word -> !word.startsWith("-") || word.equals("-")).toList();
     }
 
-    /** Something that is done with the content of a file. */
+    /** Consumes the content of a file. */
     private interface Use {
         void of(String path, InputStream content) throws IOException;
     }
 
-    /** Reads all files, or the input if there are none. */
+    /** Reads the given files, or stdin if there are none. */
     private static int read(Invocation invocation, List<String> paths, Use use) throws IOException {
         int code = 0;
         for (String path : paths.isEmpty() ? List.of("-") : paths) {
@@ -116,7 +116,7 @@ final class FilePrograms {
         return code;
     }
 
-    /** The first lines: ten, or as many as {@code -n} says. */
+    /** Implements {@code head}: prints the first ten lines, or the number given by {@code -n}. */
     static int head(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
         int count = 10;
@@ -140,7 +140,7 @@ final class FilePrograms {
         });
     }
 
-    /** Counts lines or characters; nothing else. */
+    /** Implements {@code wc}, with only {@code -l} and {@code -c}. */
     static int count(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
         boolean lines = words.contains("-l");
@@ -157,7 +157,7 @@ final class FilePrograms {
         });
     }
 
-    /** As {@code kubectl cp} calls it to read files. */
+    /** Implements {@code tar cf -}, which {@code kubectl cp} runs to read files. */
     static int tar(Invocation invocation) throws IOException {
         List<String> arguments = invocation.arguments();
         if (arguments.size() < 3 || !arguments.getFirst().matches("-?cf") || !arguments.get(1).equals("-")) {

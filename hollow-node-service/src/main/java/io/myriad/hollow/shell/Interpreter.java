@@ -17,16 +17,19 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.JumpException.Target;
 
-/** Runs the commands of a shell. A part of it that must not change it runs in a copy. For one thread. */
+/** Executes shell commands. Subshells run in a copy, so they cannot change the parent's state. Not thread-safe. */
 final class Interpreter {
 
-    /** What a command costs beside the characters that it produces. */
+    /** The fixed work charged per command, in addition to the characters that it produces. */
     private static final int COMMAND_WORK = 10;
-    /** Calling a function, {@code eval} or another shell takes more stack than other nesting. */
+    /**
+     * Nesting levels charged for a function call, {@code eval} or a nested shell, which use more stack than other
+     * constructs.
+     */
     private static final int CALL_LEVELS = 3;
     private static final int NOT_FOUND = 127;
 
-    /** As {@code set} switches them. */
+    /** The shell options that {@code set} controls. */
     enum Option {
         ERREXIT('e'),
         NOUNSET('u'),
@@ -41,12 +44,12 @@ final class Interpreter {
         }
     }
 
-    /** The state of the shell itself, or of a function call. */
+    /** A call frame: the top level of the shell, or a function call. */
     private static final class Frame {
-        /** The values that a function's own variables had before. */
+        /** The previous values of the variables that the function's local variables shadow. */
         private final Map<String, @Nullable String> hidden = new LinkedHashMap<>();
         private final Budget.Holding memory;
-        /** The memory of the arguments that {@code set} has given it. */
+        /** The memory used by the positional parameters assigned with {@code set}. */
         private long argumentBytes;
 
         Frame(Budget.Holding memory) {
@@ -60,24 +63,24 @@ final class Interpreter {
     final Parameters parameters = new Parameters(this);
     final Set<Option> options = EnumSet.noneOf(Option.class);
     private final Map<String, Command.Function> functions = new HashMap<>();
-    /** The memory of what this shell retains besides its variables. */
+    /** The memory that this shell retains in addition to its variables. */
     private final Budget.Holding memory;
     String name = "sh";
     List<String> arguments = List.of();
     String directory = "/";
-    /** The commands for the end, or empty. */
+    /** The commands of the EXIT trap, or empty. */
     private String atExit = "";
     InputStream in;
     OutputStream out;
     OutputStream err;
     private Frame frame;
     private int status;
-    /** The exit code of the last commands whose output was put into a word. */
+    /** The exit status of the last command substitution. */
     private int outputStatus;
 
     private int loops;
     private int calls;
-    /** Somebody looks at the exit code of what runs, so that failures are no errors. */
+    /** Whether the current command is a condition, so that a failure does not trigger {@code set -e}. */
     private boolean tested;
 
     Interpreter(Sandbox sandbox, Variables variables, InputStream in, OutputStream out, OutputStream err) {
@@ -127,7 +130,7 @@ final class Interpreter {
         atExit = commands;
     }
 
-    /** Charges memory until this shell ends. */
+    /** Charges memory until this shell exits. */
     void retain(long bytes) {
         memory.add(bytes);
     }
@@ -141,7 +144,7 @@ final class Interpreter {
         variables.set(variable, value);
     }
 
-    /** Gives a function a variable of its own. */
+    /** Makes a variable local to the current function. */
     void hide(String variable) {
         if (!frame.hidden.containsKey(variable)) {
             String value = variables.get(variable);
@@ -150,7 +153,7 @@ final class Interpreter {
         }
     }
 
-    /** What commands print, without empty lines at the end. */
+    /** Performs command substitution: returns the commands' output without trailing newlines. */
     String output(Command commands) throws IOException, InterruptedException {
         String text;
         try (Buffer output = new Buffer(budget)) {
@@ -164,7 +167,7 @@ final class Interpreter {
         return text.substring(0, end);
     }
 
-    /** The files whose paths match a pattern, in order. */
+    /** Returns the sorted paths that match a pattern. */
     List<String> match(String pattern) {
         return options.contains(Option.NOGLOB) ? List.of() : sandbox.match(directory, pattern);
     }
@@ -172,9 +175,9 @@ final class Interpreter {
     // ---- commands
 
     /**
-     * Runs a script, and returns its exit code.
+     * Runs a script and returns its exit code.
      *
-     * @throws SyntaxException when it comes to what it cannot read
+     * @throws SyntaxException when execution reaches a command that cannot be parsed
      */
     int run(String script) throws IOException, InterruptedException {
         ScriptParser parser = new ScriptParser(new ScriptText(script, budget));
@@ -186,31 +189,31 @@ final class Interpreter {
         return status;
     }
 
-    /** Tells that a script cannot be read on, and returns the exit code for it. */
+    /** Reports a syntax error and returns its exit code. */
     int fail(SyntaxException error) throws IOException {
         sandbox.lose();
         status = fail("syntax error: " + error.getMessage());
         return status;
     }
 
-    /** Tells a problem, and returns the exit code for it. */
+    /** Prints an error to stderr and returns the exit code for it. */
     int fail(String message) throws IOException {
         budget.spend(name.length() + message.length());
         err.write(Sandbox.bytes(name + ": " + message + "\n"));
         return Invocation.MISUSED;
     }
 
-    /** Runs commands to the end of this shell, and returns its exit code. */
+    /** Runs commands as the whole body of this shell, and returns its exit code. */
     int subshell(Command commands) throws IOException, InterruptedException {
         return toEnd(() -> run(commands));
     }
 
-    /** What a shell runs. */
+    /** The body of a shell, which returns an exit code. */
     interface Body {
         int run() throws IOException, InterruptedException;
     }
 
-    /** Runs something, and what is to run at the end. */
+    /** Runs the body and then the EXIT trap. */
     int toEnd(Body body) throws IOException, InterruptedException {
         try (variables; memory) {
             status = exitCode(body);
@@ -286,7 +289,7 @@ final class Interpreter {
         };
     }
 
-    /** Runs a command that may fail. */
+    /** Runs a command as a condition, so that its failure does not trigger {@code set -e}. */
     private int test(Command command) throws IOException, InterruptedException {
         boolean before = tested;
         tested = true;
@@ -297,7 +300,7 @@ final class Interpreter {
         }
     }
 
-    /** Whether a loop goes on. */
+    /** The condition of a loop. */
     private interface Condition {
         boolean holds() throws IOException, InterruptedException;
     }
@@ -330,7 +333,7 @@ final class Interpreter {
 
     private int forEach(Command.For loop) throws IOException, InterruptedException {
         List<Word> words = loop.words();
-        budget.occupy(words == null ? frame.argumentBytes : 0); // the body may replace the arguments
+        budget.occupy(words == null ? frame.argumentBytes : 0); // the body may replace the positional parameters
         Iterator<String> values = (words == null ? arguments : Expansion.fields(this, words)).iterator();
         return repeat(() -> {
             if (!values.hasNext()) {
@@ -353,7 +356,7 @@ final class Interpreter {
         return 0;
     }
 
-    /** Each command runs when the one before it has ended. */
+    /** Runs the commands of a pipeline sequentially, buffering each one's output. */
     private int pipeline(List<Command> commands) throws IOException, InterruptedException {
         InputStream input = in;
         int failed = 0;
@@ -446,7 +449,7 @@ final class Interpreter {
         }
     }
 
-    /** Runs a program. */
+    /** Runs a program, as opposed to a built-in or function. */
     int execute(List<String> words, Map<String, String> assigned) throws IOException, InterruptedException {
         String path = words.getFirst();
         Program program = Programs.TABLE.get(path.substring(path.lastIndexOf('/') + 1));

@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 import io.myriad.hollow.program.Budget;
 
 /**
- * What a program gets when it is called.
+ * The arguments, environment and streams of a program invocation.
  *
- * @param environment copies the variables, which few programs need
+ * @param environment supplies a copy of the environment; lazy because few programs need it
  */
 record Invocation(Sandbox sandbox, String name, List<String> arguments,
         Supplier<Map<String, String>> environment,
         String directory, InputStream in, OutputStream out, OutputStream err) {
-    /** The exit code of a program that is called in a wrong way. */
+    /** The exit code for a usage error. */
     static final int MISUSED = 2;
 
     Budget budget() {
@@ -30,14 +30,14 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments,
         return 0;
     }
 
-    /** Says what went wrong, and returns the exit code. */
+    /** Prints an error to stderr and returns the given exit code. */
     int fail(int code, String message) throws IOException {
         budget().spend(name.length() + message.length());
         err.write(Sandbox.bytes(name + ": " + message + "\n"));
         return code;
     }
 
-    /** Fails as somebody asks for what this program does not know. */
+    /** Fails because of an unsupported option or argument. */
     int unknown(String what) throws IOException {
         sandbox.lose();
         return fail(MISUSED, what + " is not known to simulated containers");
@@ -48,7 +48,7 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments,
         return absolute(directory, path);
     }
 
-    /** The absolute path, which ends with no slash but for the root. */
+    /** Returns the normalized absolute path. Only the root ends with a slash. */
     static String absolute(String directory, String path) {
         StringBuilder absolute = new StringBuilder();
         for (String part : (path.startsWith("/") ? path : directory + "/" + path).split("/")) {

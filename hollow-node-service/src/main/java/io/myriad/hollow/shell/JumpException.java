@@ -1,6 +1,6 @@
 package io.myriad.hollow.shell;
 
-/** Leaves loops, a function or the shell. */
+/** Control flow for {@code break}, {@code continue}, {@code return} and {@code exit}. */
 final class JumpException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +11,7 @@ final class JumpException extends RuntimeException {
     private final Target target;
     private final int value;
 
-    /** @param value how many loops, or the exit code */
+    /** @param value the number of loops to leave, or the exit code */
     JumpException(Target target, int value) {
         super(target.name(), null, false, false);
         this.target = target;

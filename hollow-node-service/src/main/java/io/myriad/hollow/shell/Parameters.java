@@ -4,12 +4,12 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a dollar sign stands for in a shell: its variables, its arguments and the special parameters. */
+/** Resolves shell parameters: variables, positional parameters and special parameters. */
 record Parameters(Interpreter shell) implements Arithmetic.Names {
-    /** Variables that shells fill themselves. */
+    /** Variables that real shells set dynamically. */
     private static final Set<String> COMPUTED = Set.of("RANDOM", "SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
 
-    /** The value of a parameter; null if it is not set. */
+    /** Returns the value of a parameter, or null if it is unset. */
     @Nullable
     String value(String name) {
         char first = name.charAt(0);
@@ -39,7 +39,7 @@ record Parameters(Interpreter shell) implements Arithmetic.Names {
         return String.join(separator, shell.arguments);
     }
 
-    /** The characters at which fields are split. */
+    /** Returns the field separators ({@code IFS}). */
     String separators() {
         return shell.variables.all().getOrDefault("IFS", " \t\n");
     }
@@ -50,7 +50,7 @@ record Parameters(Interpreter shell) implements Arithmetic.Names {
         return letters.toString().strip();
     }
 
-    /** @throws ShellException if there must be a value and is none */
+    /** @throws ShellException if the parameter is unset and {@code set -u} is active */
     @Nullable
     String required(String name, @Nullable String value) throws ShellException {
         if (value == null && shell.options.contains(Interpreter.Option.NOUNSET)) {

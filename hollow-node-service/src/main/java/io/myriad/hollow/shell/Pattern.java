@@ -2,16 +2,16 @@ package io.myriad.hollow.shell;
 
 import io.myriad.hollow.program.Budget;
 
-/** Patterns with {@code *}, {@code ?} and {@code [...]}. A backslash takes the special meaning from the next character. */
+/** Shell patterns with {@code *}, {@code ?} and {@code [...]}. A backslash escapes the next character. */
 final class Pattern {
     private static final String SPECIAL = "*?[]\\!-^";
 
-    /** The longest name of a character class, with its brackets and colons. */
+    /** Maximum length of a character class name, including its brackets and colons. */
     private static final int CLASS_LENGTH_MAX = 16;
 
     private Pattern() {}
 
-    /** A pattern that only this text matches. */
+    /** Escapes a text, so that the resulting pattern matches it literally. */
     static String quote(String text) {
         StringBuilder quoted = new StringBuilder();
         for (char c : text.toCharArray()) {
@@ -23,7 +23,7 @@ final class Pattern {
         return quoted.toString();
     }
 
-    /** The text without backslashes that quote. */
+    /** Removes the escaping backslashes from a pattern. */
     static String unquote(String pattern) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < pattern.length(); i++) {
@@ -35,7 +35,7 @@ final class Pattern {
         return text.toString();
     }
 
-    /** Whether more than one text may match. */
+    /** Whether a pattern has an unescaped wildcard. */
     static boolean isSpecial(String pattern) {
         for (int i = 0; i < pattern.length(); i++) {
             char c = pattern.charAt(i);
@@ -47,7 +47,10 @@ final class Pattern {
         return false;
     }
 
-    /** Each star takes as little as possible and gets more when the rest does not match: only the last one matters. */
+    /**
+     * Matches a text. A star first matches as little as possible and grows on a mismatch; only the last star needs
+     * backtracking.
+     */
     static boolean matches(String pattern, String text, Budget budget) {
         budget.spend(pattern.length());
         int p = 0;
@@ -78,7 +81,7 @@ final class Pattern {
         return p == pattern.length();
     }
 
-    /** Where the pattern goes on after it has matched a character, or -1. */
+    /** Matches one character. Returns the next position in the pattern, or -1 on a mismatch. */
     private static int matchOne(String pattern, int at, char c, Budget budget) {
         char first = pattern.charAt(at);
         if (first == '?') {
@@ -92,7 +95,7 @@ final class Pattern {
         return pattern.charAt(literal) == c ? literal + 1 : -1;
     }
 
-    /** The closing bracket, or -1 if the opening one stands for itself. */
+    /** Returns the index of the closing bracket, or -1 if the opening bracket is a literal. */
     private static int endOfSet(String pattern, int at, Budget budget) {
         int i = at + 1;
         i += i < pattern.length() && isNegation(pattern.charAt(i)) ? 1 : 0;
@@ -111,7 +114,9 @@ final class Pattern {
         return -1;
     }
 
-    /** The closing colon of a class such as {@code [:alpha:]} that begins here, or -1. */
+    /**
+     * Returns the index of the closing colon of a class such as {@code [:alpha:]} that starts at this position, or -1.
+     */
     private static int endOfClass(String pattern, int at) {
         return pattern.startsWith("[:", at)
                 ? pattern.indexOf(":]", at + 2, Math.min(pattern.length(), at + CLASS_LENGTH_MAX))

@@ -6,18 +6,18 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
 
-/** What the downward API gives of a pod: the values of {@code fieldRef} and {@code resourceFieldRef}. */
+/** Resolves downward API values: {@code fieldRef} and {@code resourceFieldRef}. */
 public final class PodFields {
     private PodFields() {}
 
-    /** The value that a variable or file is filled with; empty for a field that the pod does not have. */
+    /** Returns the value for an environment variable or file; empty if the pod does not have the field. */
     public static String value(JsonNode pod, JsonNode container, JsonNode source) {
         return source.has("fieldRef")
                 ? field(pod, source.path("fieldRef").path("fieldPath").asString(""))
                 : resource(container, source.path("resourceFieldRef"));
     }
 
-    /** The value of a {@code fieldRef}. */
+    /** Returns the value of a {@code fieldRef}. */
     public static String field(JsonNode pod, String path) {
         int bracket = path.indexOf("['");
         if (bracket > 0 && path.endsWith("']")) { // metadata.labels['NAME'] and metadata.annotations['NAME']

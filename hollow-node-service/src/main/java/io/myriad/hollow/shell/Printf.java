@@ -16,7 +16,7 @@ final class Printf {
 
     private Printf() {}
 
-    /** The format is used again as long as there are arguments. */
+    /** Reuses the format until all arguments are consumed. */
     static int run(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
         if (words.isEmpty()) {
@@ -94,7 +94,7 @@ final class Printf {
         return flags.contains("-") ? sign + text + blanks : blanks + sign + text;
     }
 
-    /** Puts in the characters that a backslash stands for. */
+    /** Replaces backslash escape sequences with their characters. */
     static String unescape(String text) {
         StringBuilder plain = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

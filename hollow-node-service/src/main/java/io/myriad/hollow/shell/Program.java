@@ -2,8 +2,8 @@ package io.myriad.hollow.shell;
 
 import java.io.IOException;
 
-/** A program of simulated containers. */
+/** A program that simulated containers can run. */
 interface Program {
-    /** Runs it, and returns its exit code. */
+    /** Runs the program and returns its exit code. */
     int run(Invocation invocation) throws IOException, InterruptedException;
 }

@@ -6,14 +6,14 @@ import java.time.InstantSource;
 
 import io.myriad.hollow.program.Slot;
 
-/** Time as the programs of a simulated container have it. */
+/** The clock of a simulated container's programs, which is either real or virtual. */
 public interface ProgramTime extends InstantSource {
-    /** Stands for a time that never ends. */
+    /** Represents an infinite duration. */
     Duration FOR_EVER = Duration.ofDays(36_500);
 
     void sleep(Duration duration) throws InterruptedException;
 
-    /** Real time, in which other programs use the slot of one that sleeps. */
+    /** Returns a real-time clock. A sleeping program releases its slot. */
     static ProgramTime of(InstantSource clock, Slot slot) {
         return new ProgramTime() {
             @Override

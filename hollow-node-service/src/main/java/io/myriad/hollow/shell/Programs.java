@@ -53,7 +53,7 @@ final class Programs {
         return new TreeSet<>(TABLE.keySet());
     }
 
-    /** With {@code -n} without a new line, with {@code -e} with escapes. */
+    /** Implements {@code echo}: {@code -n} omits the newline, and {@code -e} interprets escapes. */
     private static int echo(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
         boolean newLine = true;
@@ -75,7 +75,7 @@ final class Programs {
         return invocation.print(container.hostname() + "\n");
     }
 
-    /** Prints variables, or runs a program with others. */
+    /** Implements {@code env}: prints the environment, or runs a program with a modified one. */
     private static int env(Invocation invocation) throws IOException {
         List<String> names = invocation.arguments();
         Map<String, String> environment = invocation.environment().get();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.shell.Command.Redirection;
 
-/** Where a shell reads and writes while it runs a command. Files are written when the command has ended. */
+/** The I/O redirections of one command. Output files are written when the command finishes. */
 final class Redirections implements AutoCloseable {
     private static final int DESCRIPTOR_MAX = 2;
 
@@ -25,7 +25,7 @@ final class Redirections implements AutoCloseable {
     private final Map<String, Buffer> written = new LinkedHashMap<>();
     private final List<Buffer> buffers = new ArrayList<>(0);
 
-    /** @param stay whether they go on after the command */
+    /** @param stay whether the redirections remain in effect after the command */
     Redirections(Interpreter shell, boolean stay) {
         this.shell = shell;
         this.stay = stay;
@@ -34,7 +34,7 @@ final class Redirections implements AutoCloseable {
         this.errBefore = shell.err;
     }
 
-    /** Returns what went wrong, or an empty text. */
+    /** Applies the redirections. Returns an error message, or empty on success. */
     String apply(List<Redirection> redirections) throws IOException, InterruptedException {
         for (Redirection redirection : redirections) {
             String problem = apply(redirection, Expansion.text(shell, redirection.target()));
@@ -112,7 +112,7 @@ final class Redirections implements AutoCloseable {
     public void close() throws IOException {
         if (stay) {
             if (!written.isEmpty()) {
-                shell.sandbox.lose(); // the files would have to be complete at any time
+                shell.sandbox.lose(); // not simulated: the files would have to be up to date after every write
             }
             return;
         }

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.hollow.program.Budget;
 
 /**
- * What the programs of one run share: the container's files with those that they write themselves, the time, and a
- * budget. Nobody else sees what they write. For one thread.
+ * The state shared by the programs of one run: a private copy of the container's files, the clock and the budget.
+ * Writes are not visible outside the run. Not thread-safe.
  */
 final class Sandbox {
-    /** The directory that is there and empty in every image. */
+    /** The only directory that is assumed to exist and be empty in every image. */
     private static final String TEMPORARY = "/tmp/";
     private static final byte[] EMPTY = {};
-    /** As on Linux. */
+    /** Linux's PATH_MAX. */
     private static final int PATH_LENGTH_MAX = 4_096;
-    /** How deep commands and expansions may be nested, across functions, {@code eval} and other shells. */
+    /** Maximum nesting depth of commands and expansions, across functions, {@code eval} and nested shells. */
     private static final int DEPTH_MAX = 300;
 
     final ContainerContent container;
@@ -35,7 +35,7 @@ final class Sandbox {
     private int depth;
     private boolean lost;
 
-    /** @param terminal whether a person types the input */
+    /** @param terminal whether stdin is a TTY */
     Sandbox(ContainerContent container, ProgramTime time, Budget budget, boolean terminal) {
         this.container = container;
         this.time = time;
@@ -44,7 +44,7 @@ final class Sandbox {
         this.terminal = terminal;
     }
 
-    /** Begins something nested, which {@link #leave} ends. */
+    /** Increases the nesting depth until {@link #leave} is called. */
     void enter(int levels) throws ShellException {
         if (depth + levels > DEPTH_MAX) {
             throw new ShellException("commands are nested too deeply");
@@ -56,14 +56,17 @@ final class Sandbox {
         depth -= levels;
     }
 
-    /** Something is asked for that simulated containers do not have. */
+    /** Marks the run as depending on something that is not simulated, so its outcome is unknown. */
     void lose() {
         lost = true;
     }
 
     boolean isLost() { return lost; }
 
-    /** By absolute path. Directories end with a slash, and need not be there if they have files. */
+    /**
+     * Returns the files by absolute path. Directory paths end with a slash, and may be omitted if the directory has
+     * files.
+     */
     SortedMap<String, byte[]> files() {
         SortedMap<String, byte[]> known = files;
         if (known == null) {
@@ -84,14 +87,14 @@ final class Sandbox {
         files().put(path, content);
     }
 
-    /** As {@link #read}, for a caller that processes or keeps the whole content. */
+    /** Like {@link #read}, but charges for the whole content, for callers that process or retain it. */
     byte @Nullable [] load(String path) {
         byte[] content = read(path);
         budget.allocate(content == null ? 0 : content.length);
         return content;
     }
 
-    /** The content of a file, or null if there is none. */
+    /** Returns the content of a file, or null if it does not exist. */
     byte @Nullable [] read(String path) {
         budget.spend(path.length());
         byte[] content = path.endsWith("/") ? null : files().get(path);
@@ -101,7 +104,10 @@ final class Sandbox {
         return content;
     }
 
-    /** Only of the temporary directory it is known what is not there. */
+    /**
+     * Handles a missing path. Outside the temporary directory it might exist in a real container, so the outcome is
+     * unknown.
+     */
     private void miss(String path) {
         lost |= !path.startsWith(TEMPORARY) || isMounted(path);
     }
@@ -124,12 +130,12 @@ final class Sandbox {
         return directory.equals("/") || first.startsWith(directory);
     }
 
-    /** Whether there is such a file or directory. */
+    /** Whether a file or directory exists. */
     boolean exists(String path) {
         return read(path) != null || isDirectory(path);
     }
 
-    /** @throws IOException if there is no such directory, or it is mounted and cannot be written to here */
+    /** @throws IOException if the directory does not exist or is a mounted volume that cannot be written */
     void write(String path, byte[] content) throws IOException {
         checkLength(path);
         if (path.endsWith("/") || isDirectory(path)) {
@@ -139,7 +145,7 @@ final class Sandbox {
             miss(path);
             throw new ShellException("Directory nonexistent");
         }
-        lost |= isMounted(path); // others may read it
+        lost |= isMounted(path); // other containers might read it
         budget.spend(content.length);
         put(path, content);
     }
@@ -156,7 +162,7 @@ final class Sandbox {
         put(path + "/", EMPTY);
     }
 
-    /** Removes a file, or a directory with all that is in it. */
+    /** Removes a file, or a directory recursively. */
     void remove(String path) {
         int slash = path.lastIndexOf('/');
         SortedMap<String, byte[]> inside = below(path + "/");
@@ -164,16 +170,16 @@ final class Sandbox {
         inside.clear();
         fileMemory.add(-bytes(path, files().remove(path)));
         if (slash > 0) {
-            put(path.substring(0, slash + 1), EMPTY); // the directory stays
+            put(path.substring(0, slash + 1), EMPTY); // keep the parent directory
         }
     }
 
-    /** All files in a directory and its subdirectories. The path ends with a slash. */
+    /** Returns all files below a directory, whose path must end with a slash. */
     SortedMap<String, byte[]> below(String directory) {
         return files().subMap(directory, directory.substring(0, directory.length() - 1) + (char) ('/' + 1));
     }
 
-    /** The names in a directory. */
+    /** Returns the names of a directory's entries. */
     TreeSet<String> entries(String path) {
         String directory = path.endsWith("/") ? path : path + "/";
         TreeSet<String> entries = new TreeSet<>();
@@ -185,7 +191,7 @@ final class Sandbox {
         return entries;
     }
 
-    /** The files whose paths match a pattern, in order. */
+    /** Returns the sorted paths that match a pattern. */
     List<String> match(String directory, String pattern) {
         List<String> found = List.of(pattern.startsWith("/") ? "/" : "");
         for (String part : pattern.split("/+")) {
@@ -204,7 +210,7 @@ final class Sandbox {
         return found;
     }
 
-    /** What matches in one directory; a hidden file only if the pattern begins with its dot. */
+    /** Returns the matching entries of one directory. A hidden file matches only if the pattern starts with a dot. */
     private List<String> matches(String directory, String pattern) {
         budget.spend(directory.length() + pattern.length());
         List<String> matches = new ArrayList<>();

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.shell.Command.Redirection;
 
-/** Reads commands by the grammar of POSIX shells. There are no jobs in the background, and no aliases. */
+/** Parses commands according to the POSIX shell grammar. Background jobs and aliases are not supported. */
 final class ScriptParser {
-    /** Words that end commands which belong to others. */
+    /** Reserved words that terminate a command list inside a compound command. */
     private static final Set<String> CLOSING = Set.of("then", "elif", "else", "fi", "do", "done", "esac", "}");
 
     private final ScriptText script;
@@ -20,9 +20,9 @@ final class ScriptParser {
     }
 
     /**
-     * The commands of the next line, and of those that belong to it; null at the end.
+     * Parses the next complete command, which may span several lines. Returns null at the end of the script.
      *
-     * @throws SyntaxException if they cannot be read
+     * @throws SyntaxException if it is invalid
      */
     @Nullable
     Command next() {
@@ -40,7 +40,7 @@ final class ScriptParser {
         return sequence(commands);
     }
 
-    /** Commands up to a word or sign that does not begin one. */
+    /** Parses a command list up to a token that cannot start a command. */
     Command commands() {
         List<Command> commands = new ArrayList<>();
         script.skipNewLines();
@@ -63,7 +63,7 @@ final class ScriptParser {
                 || CLOSING.stream().anyMatch(script::isAt);
     }
 
-    /** A semicolon; two of them belong to {@code case}. */
+    /** Consumes a single semicolon. A double one belongs to {@code case}. */
     private boolean separator() {
         script.skipBlanks();
         if (script.peek() == '&') {
@@ -153,7 +153,7 @@ final class ScriptParser {
         return null;
     }
 
-    /** Commands, of which there must be one. */
+    /** Parses a non-empty command list. */
     private Command body() {
         Command body = commands();
         if (body instanceof Command.Sequence sequence && sequence.commands().isEmpty()) {
@@ -169,7 +169,7 @@ final class ScriptParser {
         }
     }
 
-    /** Does not recurse, as a script may have any number of {@code elif}. */
+    /** Parses an {@code if} command iteratively, since it may have any number of {@code elif} branches. */
     private Command condition() {
         List<Command> conditions = new ArrayList<>();
         List<Command> branches = new ArrayList<>();
@@ -248,7 +248,7 @@ final class ScriptParser {
         return new Command.Case(subject, List.copyOf(branches));
     }
 
-    /** A command that is no other one, or the definition of a function. */
+    /** Parses a simple command or a function definition. */
     private Command simple(List<Redirection> redirections) {
         List<Command.Assignment> assignments = new ArrayList<>();
         List<Word> words = new ArrayList<>();
@@ -330,7 +330,7 @@ final class ScriptParser {
         return new Redirection(descriptor, kind, word());
     }
 
-    /** Nothing is expanded if any part of the end mark is quoted. */
+    /** Parses a here-document. It is not expanded if any part of the delimiter is quoted. */
     private Word document(Word endMark, boolean withoutTabs) {
         StringBuilder mark = new StringBuilder();
         boolean quoted = false;

@@ -2,13 +2,13 @@ package io.myriad.hollow.shell;
 
 import io.myriad.hollow.program.Budget;
 
-/** The text of a script, and how far it has been read. */
+/** The text of a script and the parser's position in it. */
 final class ScriptText {
-    /** How deep commands and expansions may be nested. */
+    /** Maximum nesting depth of commands and expansions. */
     private static final int DEPTH_MAX = 50;
     private static final String METACHARACTERS = " \t\n;&|<>()";
 
-    /** The memory of a command, a word or a part of a word, besides its characters. */
+    /** The memory overhead of a syntax tree node, in addition to its characters. */
     private static final int NODE_BYTES = 96;
     private static final int NODE_WORK = 4;
 
@@ -16,7 +16,7 @@ final class ScriptText {
     private final String text;
     private int at;
     private int depth;
-    /** Where the line ends after which documents have been read, and where these end. */
+    /** The end of the line that introduced the here-documents read so far, and the end of those documents. */
     private int documentsBegin = -1;
     private int documentsEnd = -1;
 
@@ -31,18 +31,18 @@ final class ScriptText {
         this.depth = depth;
     }
 
-    /** A text inside of this one. */
+    /** Returns a reader for an embedded text, with the same budget and nesting depth. */
     ScriptText part(String inner) {
         return new ScriptText(inner, budget, depth);
     }
 
-    /** Charges a node of the syntax tree that has so many characters. */
+    /** Charges for a syntax tree node with the given number of characters. */
     void node(int characters) {
         budget.spend(NODE_WORK);
         budget.occupy(NODE_BYTES + 2L * characters);
     }
 
-    /** Begins something nested, which {@link #leave} ends. */
+    /** Increases the nesting depth until {@link #leave} is called. */
     void enter() {
         if (++depth > DEPTH_MAX) {
             throw new SyntaxException("nested too deeply", false);
@@ -57,7 +57,7 @@ final class ScriptText {
         return at >= text.length();
     }
 
-    /** The next character, or 0 at the end. */
+    /** Returns the next character, or 0 at the end. */
     char peek() {
         return peek(0);
     }
@@ -73,14 +73,14 @@ final class ScriptText {
         return text.charAt(at++);
     }
 
-    /** Reads this if it comes next. */
+    /** Consumes the given text if it comes next. */
     boolean take(String expected) {
         boolean comes = text.startsWith(expected, at);
         at += comes ? expected.length() : 0;
         return comes;
     }
 
-    /** Reads up to this and past it. */
+    /** Consumes the input through the given delimiter, and returns the text before it. */
     String until(String end) {
         int found = text.indexOf(end, at);
         if (found < 0) {
@@ -91,7 +91,7 @@ final class ScriptText {
         return before;
     }
 
-    /** Letters, digits and underscores that begin with no digit; may be empty. */
+    /** Consumes a name: letters, digits and underscores, not starting with a digit. May return empty. */
     String name() {
         int start = at;
         while (isNameCharacter(peek()) && (at > start || !Character.isDigit(peek()))) {
@@ -100,7 +100,7 @@ final class ScriptText {
         return text.substring(start, at);
     }
 
-    /** Whether a text is the name of a variable or a function. */
+    /** Whether a text is a valid variable or function name. */
     static boolean isName(String text) {
         return !text.isEmpty() && !Character.isDigit(text.charAt(0))
                 && text.chars().allMatch(c -> isNameCharacter((char) c));
@@ -110,7 +110,7 @@ final class ScriptText {
         return c < 128 && (Character.isLetterOrDigit(c) || c == '_');
     }
 
-    /** Whether a word cannot go on here. */
+    /** Whether the position is at a metacharacter or the end of the script. */
     boolean endsWord() {
         return atEnd() || METACHARACTERS.indexOf(peek()) >= 0;
     }
@@ -126,7 +126,7 @@ final class ScriptText {
         return isAt(word) && take(word);
     }
 
-    /** Skips blanks, continued lines and a comment. */
+    /** Skips blanks, line continuations and a comment. */
     void skipBlanks() {
         while (peek() == ' ' || peek() == '\t' || peek() == '\\' && peek(1) == '\n') {
             at += peek() == '\\' ? 2 : 1;
@@ -137,7 +137,7 @@ final class ScriptText {
         }
     }
 
-    /** Skips the end of a line, and the documents after it. */
+    /** Consumes a newline and any here-documents that follow it. */
     boolean takeNewLine() {
         skipBlanks();
         if (peek() != '\n') {
@@ -149,11 +149,11 @@ final class ScriptText {
 
     void skipNewLines() {
         while (takeNewLine()) {
-            // all of them
+            // skip every newline
         }
     }
 
-    /** The lines after this one, up to a line that is the end mark. */
+    /** Reads a here-document: the lines after the current one, up to the delimiter. */
     String document(String endMark, boolean withoutTabs) {
         int from = documentsEnd;
         if (documentsBegin < at) {
@@ -179,7 +179,7 @@ final class ScriptText {
         throw incomplete();
     }
 
-    /** Reads an arithmetic expression and the two brackets after it. */
+    /** Reads an arithmetic expression and its two closing parentheses. */
     String expression() {
         int start = at;
         int open = 0;

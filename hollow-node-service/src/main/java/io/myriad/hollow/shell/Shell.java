@@ -9,16 +9,16 @@ import java.util.Map;
 import io.myriad.hollow.program.Budget;
 
 /**
- * Runs the programs of a simulated container: a shell, and what it takes to look at the environment and at files. Nothing runs
- * outside of this package. For one thread.
+ * Runs the programs of a simulated container: a shell, and basic tools to inspect the environment and files. All are
+ * implemented in this package; no process is started. Not thread-safe.
  */
 public final class Shell {
-    /** The work limit of a session: enough for a loop that works every second for days. */
+    /** The work limit of a session: enough for a loop that runs once a second for days. */
     public static final long SESSION_WORK_MAX = 100_000_000;
 
     private final Interpreter interpreter;
 
-    /** @param terminal whether a person types, who wants a prompt */
+    /** @param terminal whether stdin is a TTY, in which case the shell prompts */
     public Shell(ContainerContent container, ProgramTime time, Budget budget, InputStream in, OutputStream out,
             OutputStream err, boolean terminal) {
         this(new Sandbox(container, time, budget, terminal), in, out, err);

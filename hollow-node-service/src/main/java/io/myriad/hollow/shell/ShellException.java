@@ -2,7 +2,7 @@ package io.myriad.hollow.shell;
 
 import java.io.IOException;
 
-/** An error that ends a script, such as a variable that must be set. */
+/** An error that aborts a script, such as an unset required variable. */
 final class ShellException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -13,7 +13,7 @@ final class ShellException extends IOException {
         this.problem = problem;
     }
 
-    /** What went wrong, as the script's user sees it. */
+    /** Returns the error message for the script's user. */
     String problem() {
         return problem;
     }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.program.Budget;
 
-/** The program {@code sh}: its options, and where its commands come from. */
+/** The program {@code sh}: parses its options and selects the source of its commands. */
 final class ShellProgram {
-    /** The longest command that is read from the input. */
+    /** Maximum length of a command read from stdin. */
     private static final int COMMAND_BYTES_MAX = 64 << 10;
 
     private ShellProgram() {}
@@ -32,7 +32,7 @@ final class ShellProgram {
             String word = words.getFirst();
             boolean named = word.endsWith("o") && words.size() > 1;
             hasScript |= word.contains("c") && word.matches("-[a-z]+");
-            // Whether it is a login shell or an interactive one makes no difference here.
+            // The options for login and interactive shells have no effect here.
             String options = word.startsWith("--") ? "" : word.replaceAll("[cils]", "");
             BuiltIns.options(shell, named ? List.of(options, words.get(1)) : List.of(options));
             words = words.subList(named ? 2 : 1, words.size());
@@ -57,7 +57,7 @@ final class ShellProgram {
         return shell.run(new String(script, StandardCharsets.UTF_8));
     }
 
-    /** Runs what is read from the input, line by line. */
+    /** Reads commands from stdin and runs them line by line. */
     private static int interact(Interpreter shell, Invocation invocation) throws IOException, InterruptedException {
         boolean asks = invocation.sandbox().terminal;
         String begun = "";
@@ -89,7 +89,7 @@ final class ShellProgram {
         }
     }
 
-    /** A line with its end, or null. */
+    /** Reads a line including its terminator. Returns null at the end of the input. */
     private static @Nullable String line(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0; next = in.read()) {

@@ -1,6 +1,6 @@
 package io.myriad.hollow.shell;
 
-/** A script is wrong, or not complete, or uses what this shell does not have. */
+/** Thrown if a script is invalid, incomplete, or uses unsupported syntax. */
 final class SyntaxException extends RuntimeException {
     private static final long serialVersionUID = 1;
     private final boolean incomplete;
@@ -10,6 +10,6 @@ final class SyntaxException extends RuntimeException {
         this.incomplete = incomplete;
     }
 
-    /** Whether another line may complete it. */
+    /** Whether more input could complete the script. */
     boolean isIncomplete() { return incomplete; }
 }

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-/** Writes an archive in the format ustar. */
+/** Writes a tar archive in ustar format. */
 final class TarWriter {
     static final int BLOCK_BYTES = 512;
     private static final int NAME_BYTES = 100;
@@ -14,7 +14,7 @@ final class TarWriter {
     private final OutputStream out;
     private final Instant time;
 
-    /** @param time when the files were changed, as the archive says */
+    /** @param time the modification time of all entries */
     TarWriter(OutputStream out, Instant time) {
         this.out = out;
         this.time = time;
@@ -26,7 +26,7 @@ final class TarWriter {
      * @throws IOException also when the path is too long for the format
      */
     void add(String name, byte[] content) throws IOException {
-        // One character for each byte, because the limits are in bytes.
+        // One character per byte, because the limits are in bytes.
         String path = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         byte[] header = new byte[BLOCK_BYTES];
         int split = path.length() <= NAME_BYTES ? -1 : path.indexOf('/', path.length() - NAME_BYTES - 1);
@@ -39,7 +39,7 @@ final class TarWriter {
         put(header, 116, "0000000");
         put(header, 124, "%011o".formatted(content.length));
         put(header, 136, "%011o".formatted(time.getEpochSecond()));
-        put(header, 148, "        "); // as which the checksum counts
+        put(header, 148, "        "); // the checksum is computed with its own field set to spaces
         put(header, 156, path.endsWith("/") ? "5" : "0");
         put(header, 257, "ustar\00000");
         put(header, 345, split < 0 ? "" : path.substring(0, split));
@@ -58,7 +58,7 @@ final class TarWriter {
         System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 
-    /** Marks the end. */
+    /** Writes the end-of-archive marker. */
     void end() throws IOException {
         out.write(new byte[2 * BLOCK_BYTES]);
     }

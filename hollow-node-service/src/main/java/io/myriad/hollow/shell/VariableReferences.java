@@ -6,28 +6,31 @@ import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
 
 /**
- * Expands {@code $(NAME)} in the variables and the command of one container, as a kubelet does; {@code $$} stands for a
- * dollar sign. For one thread.
+ * Expands {@code $(NAME)} references in one container's environment and command, as a kubelet does; {@code $$} escapes
+ * a dollar sign. Not thread-safe.
  */
 public final class VariableReferences {
-    /** All expanded texts together. Linux has a similar limit for the arguments and the environment of a program. */
+    /**
+     * Limit on the total length of all expanded strings. Linux has a similar limit on a process's arguments and
+     * environment.
+     */
     public static final int CHARACTERS_MAX = 2 << 20;
 
-    /** Copying is cheaper than what the shell does with a character. */
+    /** Copying a character costs less than interpreting it. */
     private static final int CHARACTERS_PER_STEP = 16;
 
     private final Budget budget;
     private int left = CHARACTERS_MAX;
 
-    /** @param budget charged for the work */
+    /** @param budget the budget to charge */
     public VariableReferences(Budget budget) {
         this.budget = budget;
     }
 
     /**
-     * Replaces the references to known variables, and leaves the others as they are.
+     * Replaces references to known variables and leaves the others unchanged.
      *
-     * @throws LimitException if the texts get too long
+     * @throws LimitException if the total length exceeds the limit
      */
     public String expand(String text, Map<String, String> variables) {
         StringBuilder expanded = new StringBuilder();

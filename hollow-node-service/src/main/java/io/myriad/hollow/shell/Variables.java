@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.program.Budget;
 
-/** A shell's variables. Their memory is charged to the budget until they are closed. */
+/** A shell's variables. Their memory is charged to the budget until this object is closed. */
 final class Variables implements AutoCloseable {
     private final Budget budget;
     private final Budget.Holding memory;
@@ -17,7 +17,7 @@ final class Variables implements AutoCloseable {
     private final Set<String> exported = new HashSet<>();
     private final Set<String> constants = new HashSet<>();
 
-    /** @param environment its variables are passed on to programs */
+    /** @param environment the initial variables, which are all exported */
     Variables(Budget budget, Map<String, String> environment) {
         this.budget = budget;
         this.memory = budget.hold();
@@ -37,19 +37,19 @@ final class Variables implements AutoCloseable {
         return copy;
     }
 
-    /** The memory of a variable; none if it is not set. */
+    /** Returns the memory used by a variable, or 0 if it is unset. */
     static long bytes(String name, @Nullable String value) {
         return value == null ? 0 : Budget.bytes(name.length()) + Budget.bytes(value.length());
     }
 
-    /** The value, or null if it is not set. */
+    /** Returns a variable's value, or null if it is unset. */
     @Nullable
     String get(String name) {
         budget.spend(name.length());
         return values.get(name);
     }
 
-    /** @param value null to unset it */
+    /** @param value the new value, or null to unset the variable */
     void set(String name, @Nullable String value) throws ShellException {
         if (constants.contains(name)) {
             throw new ShellException(name + ": is read only");
@@ -83,7 +83,7 @@ final class Variables implements AutoCloseable {
         return values;
     }
 
-    /** What programs get. */
+    /** Returns the exported variables. */
     Map<String, String> environment() {
         budget.spend(values.size());
         Map<String, String> environment = new LinkedHashMap<>(values);

@@ -3,33 +3,33 @@ package io.myriad.hollow.shell;
 import java.util.List;
 
 /**
- * A word of a script before its expansion.
+ * A word of a script before expansion.
  *
- * @param parts in order; none for an empty word in quotes
+ * @param parts its parts in order; none for an empty quoted word
  */
 record Word(List<Part> parts) {
     static final Word EMPTY = new Word(List.of());
 
-    /** What a word is made of. Quoted parts are neither split into fields nor taken as patterns. */
+    /** A part of a word. Quoted parts are exempt from field splitting and pattern matching. */
     sealed interface Part {
-        /** Characters that stand for themselves. */
+        /** Literal text. */
         record Text(String text, boolean quoted) implements Part {}
 
         /**
-         * A variable's value, as in {@code ${name:-argument}}.
+         * A parameter expansion, such as {@code ${name:-argument}}.
          *
-         * @param operator what is done with it, empty for nothing; {@code length} for <code>${#name}</code>
+         * @param operator the expansion operator, or empty; {@code length} for <code>${#name}</code>
          */
         record Variable(String name, String operator, Word argument, boolean quoted) implements Part {}
 
-        /** What commands print. */
+        /** A command substitution. */
         record Output(Command commands, boolean quoted) implements Part {}
 
-        /** The value of an arithmetic expression. */
+        /** An arithmetic expansion. */
         record Sum(Word expression, boolean quoted) implements Part {}
     }
 
-    /** The text of a word without quotes and expansions; empty for others. */
+    /** Returns the word's text if it has no quotes or expansions, otherwise empty. */
     String literal() {
         return parts.size() == 1 && parts.getFirst() instanceof Part.Text text && !text.quoted() ? text.text() : "";
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.shell.Word.Part;
 
-/** Reads words: their quotes, and what is to be expanded in them. */
+/** Parses words, including their quoting and expansions. */
 final class WordParser {
     private static final String SPECIAL_VARIABLES = "?#@*$!-0123456789";
     private static final List<String> OPERATORS = List.of(":-", "-", ":=", "=", ":+", "+", ":?", "?", "%%", "%", "##",
@@ -22,12 +22,12 @@ final class WordParser {
         this.script = script;
     }
 
-    /** The next word, or null if there is none. */
+    /** Parses the next word. Returns null if there is none. */
     static @Nullable Word next(ScriptText script) {
         return script.endsWord() ? null : new WordParser(script).bare();
     }
 
-    /** A text in which variables, commands and expressions are expanded as in double quotes. */
+    /** Parses a text whose parameters, commands and arithmetic are expanded as within double quotes. */
     static Word document(ScriptText script) {
         WordParser parser = new WordParser(script);
         while (!script.atEnd()) {
@@ -43,7 +43,7 @@ final class WordParser {
         return end();
     }
 
-    /** What an operator in braces is applied with. */
+    /** Parses the argument of a parameter expansion operator, up to the closing brace. */
     private Word argument(boolean quoted) {
         while (script.peek() != '}') {
             char c = script.next();
@@ -85,7 +85,7 @@ final class WordParser {
     }
 
     private void doubleQuotes() {
-        add(new Part.Text("", true)); // the word is there even if nothing is in it
+        add(new Part.Text("", true)); // empty quotes still form a word
         while (!script.take("\"")) {
             if (script.atEnd()) {
                 throw ScriptText.openQuote();
@@ -94,7 +94,7 @@ final class WordParser {
         }
     }
 
-    /** @param escapable before which a backslash is one */
+    /** @param escapable the characters that a backslash escapes */
     private void quoted(char c, String escapable) {
         if (c == '\\' && !script.atEnd() && escapable.indexOf(script.peek()) >= 0) {
             char escaped = script.next();
@@ -136,7 +136,7 @@ final class WordParser {
         parts.add(part);
     }
 
-    /** What follows a dollar sign. */
+    /** Parses the expansion after a dollar sign. */
     private void expansion(boolean quoted) {
         script.enter();
         if (script.take("((")) {
@@ -160,7 +160,7 @@ final class WordParser {
         script.leave();
     }
 
-    /** @param braces whether a number may have several digits */
+    /** @param braces whether the name is in braces, where a positional parameter may have several digits */
     private String variable(boolean braces) {
         if (script.atEnd() || SPECIAL_VARIABLES.indexOf(script.peek()) < 0) {
             return script.name();
@@ -190,7 +190,7 @@ final class WordParser {
         }
         for (String operator : OPERATORS) {
             if (script.take(operator)) {
-                // A pattern has quotes of its own, also between double quotes.
+                // A pattern has its own quoting, even within double quotes.
                 boolean pattern = operator.startsWith("%") || operator.startsWith("#");
                 return new Part.Variable(name, operator, new WordParser(script).argument(quoted && !pattern), quoted);
             }
@@ -202,7 +202,7 @@ final class WordParser {
         return script.atEnd() ? script.unexpected() : new SyntaxException("Bad substitution", false);
     }
 
-    /** Commands between backquotes. */
+    /** Parses a command substitution in backquotes. */
     private void output(boolean quoted) {
         StringBuilder inner = new StringBuilder();
         for (char c = script.next(); c != '`'; c = script.next()) {

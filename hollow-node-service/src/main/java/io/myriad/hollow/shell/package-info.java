@@ -1,4 +1,6 @@
-/** A small shell and its programs, for simulated containers. No process is started, and nothing outside is reached. */
+/**
+ * A small POSIX shell and its programs, for simulated containers. It starts no process and has no access to the host.
+ */
 @NullMarked
 package io.myriad.hollow.shell;
 

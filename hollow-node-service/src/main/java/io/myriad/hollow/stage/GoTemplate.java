@@ -17,16 +17,16 @@ import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
 /**
- * A template in the language of Go's {@code text/template}: fields, variables, pipelines, {@code if}, {@code with} and
- * {@code range}. Templates cannot define others. A field of nothing is nothing.
+ * A subset of Go's {@code text/template}: fields, variables, pipelines, {@code if}, {@code with} and {@code range}.
+ * Nested template definitions are not supported. A field of a missing value evaluates to a missing value.
  */
 final class GoTemplate {
-    /** How deep blocks, parentheses and pipelines may be nested. */
+    /** Maximum nesting depth of blocks, parentheses and pipelines. */
     static final int DEPTH_MAX = 200;
-    /** The work of rendering once, which also limits the length of the result. */
+    /** The work limit of one rendering, which also bounds the length of the output. */
     static final long WORK_MAX = 2_000_000;
     private static final int NUMBER_LENGTH_MAX = 40;
-    /** What a call or a round of a loop costs. */
+    /** The work charged for a function call or a loop iteration. */
     private static final int STEP_WORK = 8;
     private static final Pattern TOKEN = Pattern.compile(
             """
@@ -34,17 +34,17 @@ final class GoTemplate {
 
     /** The functions that a template may call. */
     interface Functions {
-        /** A function, or null if there is none of this name. */
+        /** Returns the named function, or null if there is none. */
         @Nullable
         Function named(String name);
     }
 
-    /** A function of a template. */
+    /** A template function. */
     interface Function {
         JsonNode call(List<JsonNode> arguments, Budget budget);
     }
 
-    /** Variables and the current value, within those of the block around. */
+    /** The variables and the value of dot in a block, nested in the scope of the enclosing block. */
     private record Scope(@Nullable Scope outer, JsonNode dot, Functions functions, Budget budget,
             Map<String, JsonNode> variables) {
         Scope inner(JsonNode newDot) {
@@ -81,7 +81,7 @@ final class GoTemplate {
         JsonNode in(Scope scope);
     }
 
-    /** A pipeline, and the variables that take its value. */
+    /** A pipeline and the variables that its value is assigned to. */
     private record Pipeline(List<String> variables, boolean declares, Value value) {
         JsonNode in(Scope scope) {
             JsonNode result = value.in(scope);
@@ -102,10 +102,13 @@ final class GoTemplate {
     private final Functions known;
     private final List<Part> parts;
     private int next;
-    /** The action that ended the last block: {@code end}, {@code else}, {@code else if ...}, or empty at the end of the text. */
+    /**
+     * The action that ended the last block: {@code end}, {@code else}, {@code else if ...}, or empty at the end of the
+     * text.
+     */
     private String closing = "";
     private List<String> tokens = List.of();
-    /** Whether a token follows the one before without a space. */
+    /** For each token, whether it follows the previous one without whitespace. */
     private List<Boolean> joined = List.of();
     private int at;
     private int depth;
@@ -120,19 +123,19 @@ final class GoTemplate {
     }
 
     /**
-     * Reads a template.
+     * Parses a template.
      *
-     * @param known functions by the names that rendering has too
-     * @throws IllegalArgumentException naming what is wrong or not supported
+     * @param known the functions that will be available at rendering, used to validate names
+     * @throws IllegalArgumentException describing the invalid or unsupported construct
      */
     static GoTemplate parse(String template, Functions known) {
         return new GoTemplate(template.strip(), known);
     }
 
     /**
-     * The text that the template makes of a value.
+     * Renders the template with the given data.
      *
-     * @throws IllegalArgumentException for an error in the template
+     * @throws IllegalArgumentException if evaluation fails
      * @throws LimitException if it exceeds a limit
      */
     String render(JsonNode data, Functions functions) {
@@ -220,7 +223,7 @@ final class GoTemplate {
         List<Part> otherwise = List.of();
         if (closing.startsWith("else ")) {
             String more = closing.substring("else ".length()).strip();
-            otherwise = List.of(action(more)); // has taken the common end
+            otherwise = List.of(action(more)); // the nested action consumes the shared end
         } else if (closing.equals("else")) {
             otherwise = block();
         }
@@ -315,7 +318,7 @@ final class GoTemplate {
         return value;
     }
 
-    /** @param last what the command before gives as the last argument, if there is one */
+    /** @param last the result of the previous command in the pipeline, passed as the last argument; or null */
     private Value command(@Nullable Value last) {
         String first = at < tokens.size() ? tokens.get(at) : "";
         if (!first.matches("[A-Za-z_]\\w*") || first.matches("true|false|nil")) {
@@ -418,7 +421,7 @@ final class GoTemplate {
 
     // ---- values
 
-    /** Whether an {@code if} takes a value for true. */
+    /** Whether a value is true in an {@code if} action. */
     static boolean isTrue(JsonNode value) {
         if (value.isContainer()) {
             return !value.isEmpty();
@@ -429,7 +432,7 @@ final class GoTemplate {
         return value.isBoolean() ? value.booleanValue() : !value.stringValue("").isEmpty();
     }
 
-    /** A value as it stands in the text. */
+    /** Formats a value for the output. */
     static String print(JsonNode value) {
         if (value.isMissingNode() || value.isNull()) {
             return "<no value>";

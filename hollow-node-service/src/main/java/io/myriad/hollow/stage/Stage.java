@@ -18,43 +18,43 @@ import io.myriad.control.client.PatchType;
 import io.myriad.hollow.jq.JsonQuery;
 
 /**
- * One stage in the life of pods or nodes.
+ * A KWOK Stage: one step in the lifecycle of pods or nodes.
  *
  * @param kind {@code Pod} or {@code Node}
- * @param selects whether an object is ready for it
- * @param weight how likely it is among several; 0 only if none has more
- * @param delay how long an object waits for it
- * @param jitter the longest that an object waits, if longer than the delay; null for no longer
- * @param steps what happens then, in order
- * @param immediate whether the next stage follows even if this one has changed nothing
+ * @param selects the stage's selector
+ * @param weight the relative probability among matching stages; a stage with 0 is chosen only if none has more
+ * @param delay the delay before the stage is played
+ * @param jitter the upper bound of a random delay, if greater than {@code delay}; null for no jitter
+ * @param steps the actions to perform, in order
+ * @param immediate whether the next stage is matched even if this one did not change the object
  */
 public record Stage(String name, String kind, Predicate<JsonNode> selects, Setting weight, Setting delay,
         @Nullable Setting jitter, List<Step> steps, boolean immediate) {
 
     /**
-     * A number that objects can have of their own.
+     * A numeric setting that each object can override.
      *
-     * @param fallback that of the others
-     * @param from finds their own; null if they have none
+     * @param fallback the default value
+     * @param from the query for an object's own value, or null
      */
     record Setting(long fallback, @Nullable JsonQuery from) {}
 
-    /** Something that a stage does to an object. */
+    /** An action that a stage performs on an object. */
     sealed interface Step {}
 
     /** Records an event. */
     record Tell(boolean warning, String reason, String message) implements Step {}
 
-    /** Removes the object. */
+    /** Deletes the object. */
     record Delete() implements Step {}
 
     /**
      * Changes the finalizers.
      *
-     * @param empty whether those that are there go first
+     * @param empty whether the existing finalizers are removed first
      */
     record Finalizers(List<String> add, List<String> remove, boolean empty) implements Step {
-        /** The merge patch that changes those of an object. */
+        /** Returns the merge patch that updates the object's finalizers. */
         JsonNode patch(JsonNode object) {
             Set<String> names = new LinkedHashSet<>();
             if (!empty) {
@@ -73,13 +73,13 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
      * Patches the object.
      *
      * @param subresource such as {@code status}, or empty
-     * @param root the field of the object that the template describes, or empty for the whole
+     * @param root the field that the template renders, or empty for the whole object
      */
     record Patch(String subresource, String root, PatchType type, GoTemplate template) implements Step {
         /**
-         * What the template makes of an object.
+         * Renders the patch for an object.
          *
-         * @throws IllegalArgumentException if that is no patch, or the template fails
+         * @throws IllegalArgumentException if the template fails or its output is not a valid patch
          * @throws LimitException if the template exceeds a limit
          */
         JsonNode body(JsonNode object, GoTemplate.Functions functions) {

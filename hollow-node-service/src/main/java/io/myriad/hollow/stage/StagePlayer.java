@@ -40,13 +40,13 @@ import io.myriad.hollow.core.SimulatedNetwork;
 import io.myriad.hollow.program.LimitException;
 
 /**
- * Moves pods or nodes from stage to stage, as KWOK does: whenever an object changes, the stages are matched anew, and the
- * one that is chosen is played after its delay.
+ * Plays stages on pods or nodes, as KWOK does: whenever an object changes, the stages are matched again, and the chosen
+ * one is played after its delay.
  */
 public final class StagePlayer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StagePlayer.class);
 
-    /** Stages that are played at a time; others wait. */
+    /** Maximum number of stages played concurrently; others wait. */
     private static final int PLAYS_MAX = 64;
     private static final long RETRY_MILLIS = 1_000;
 
@@ -58,7 +58,7 @@ public final class StagePlayer implements AutoCloseable {
     private final SimulatedNetwork network;
     private final InstantSource clock;
     private final Map<ObjectKey, Future<?>> waiting = new ConcurrentHashMap<>();
-    /** The newest state of the objects for which a stage has yet to be chosen. */
+    /** The latest state of each object that is waiting to be matched against the stages. */
     private final Map<ObjectKey, ObjectNode> unmatched = new ConcurrentHashMap<>();
     private final Semaphore plays = new Semaphore(PLAYS_MAX);
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
@@ -67,8 +67,8 @@ public final class StagePlayer implements AutoCloseable {
 
     /**
      * @param kind {@code Pod} or {@code Node}
-     * @param stages those of this kind
-     * @param network the nodes that are simulated here; other nodes and their pods are left alone
+     * @param stages the stages for this kind
+     * @param network the nodes that this process simulates; other nodes and their pods are ignored
      */
     public StagePlayer(String kind, List<Stage> stages, ApiClient client, EventRecorder events,
             SimulatedNetwork network, InstantSource clock, RandomGenerator random) {
@@ -82,7 +82,7 @@ public final class StagePlayer implements AutoCloseable {
         timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** Follows all objects from now on. */
+    /** Starts watching all objects of the kind. */
     public void start(InformerFactory informers) {
         informers.informer(InformerSpec.<ObjectNode>of(resource, object -> {
             ObjectNode content = object.content();
@@ -119,7 +119,7 @@ public final class StagePlayer implements AutoCloseable {
         return object.path("status").path("podIP").asString("");
     }
 
-    /** Has the next stage of an object chosen anew, on the player's own thread. */
+    /** Schedules the matching of an object's next stage on the player's thread. */
     void changed(ObjectKey key, ObjectNode object) {
         if (unmatched.put(key, object) == null) {
             timer.execute(() -> choose(key));
@@ -142,7 +142,7 @@ public final class StagePlayer implements AutoCloseable {
         }
     }
 
-    /** The object stays as it is until it changes. */
+    /** Reports a failed stage. The object is not processed again until it changes. */
     private void failed(String what, ObjectKey key, ObjectNode object, Throwable error) {
         boolean expected = error instanceof LimitException || error instanceof IllegalArgumentException
                 || error instanceof StatusException;

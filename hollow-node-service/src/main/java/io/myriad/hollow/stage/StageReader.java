@@ -12,11 +12,9 @@ import io.myriad.control.client.PatchType;
 import io.myriad.hollow.core.KnownFields;
 import io.myriad.hollow.jq.JsonQuery;
 
-/** Reads a {@link Stage} as KWOK defines it. What has no effect here is refused. */
+/** Parses a {@link Stage} as KWOK defines it. Unsupported fields are rejected. */
 public final class StageReader {
-    /** The version of the API that is read. */
     public static final String API_VERSION = "kwok.x-k8s.io/v1alpha1";
-    /** The kind of its documents. */
     public static final String KIND = "Stage";
 
     private static final Set<String> KINDS = Set.of("Pod", "Node");
@@ -25,9 +23,9 @@ public final class StageReader {
     private StageReader() {}
 
     /**
-     * Reads a document.
+     * Parses a Stage document.
      *
-     * @throws IllegalArgumentException naming the field that is wrong or not supported
+     * @throws IllegalArgumentException with the path of the invalid or unsupported field
      */
     public static Stage read(JsonNode document) {
         KnownFields.require(document, "", "apiVersion", "kind", "metadata", "spec", STATUS);

@@ -13,12 +13,12 @@ import tools.jackson.databind.node.MissingNode;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
 
-/** The stages of one kind of object, and the choice among them. */
+/** The stages for one kind of object. Selects an object's next stage and its delay. */
 record Stages(List<Stage> all, RandomGenerator random) {
-    /** Objects may have any weight or delay; larger ones count as this, so that no sum overflows. */
+    /** Weights and delays from objects are capped at this value, so that sums cannot overflow. */
     private static final long NUMBER_MAX = 1L << 40;
 
-    /** The stage that an object comes to next: by weight where several are possible, null if there is none. */
+    /** Returns an object's next stage, chosen randomly by weight if several match; null if none matches. */
     @Nullable
     Stage next(JsonNode object) {
         List<Stage> possible = all.stream().filter(stage -> stage.selects().test(object)).toList();
@@ -54,7 +54,7 @@ record Stages(List<Stage> all, RandomGenerator random) {
         }
     }
 
-    /** How long an object waits for a stage, in milliseconds. */
+    /** Returns the delay in milliseconds before a stage is played on an object. */
     long delay(Stage stage, JsonNode object, Instant now) {
         long delay = Math.clamp(duration(stage.delay(), object, now), -NUMBER_MAX, NUMBER_MAX);
         Stage.Setting jitter = stage.jitter();
@@ -65,7 +65,7 @@ record Stages(List<Stage> all, RandomGenerator random) {
         return Math.max(0, longest <= delay ? longest : delay + random.nextLong(longest - delay));
     }
 
-    /** An object's own may be a duration, or the time when it ends. */
+    /** Resolves a duration setting. An object's own value may be a duration or an end timestamp. */
     private static long duration(Stage.Setting setting, JsonNode object, Instant now) {
         JsonNode own = own(setting, object);
         if (!own.isString()) {

@@ -19,7 +19,7 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
-/** The functions of a stage's templates: those of Go, and those that KWOK adds for pods and nodes. */
+/** The functions available in stage templates: Go's built-ins and KWOK's additions for pods and nodes. */
 final class TemplateFunctions implements GoTemplate.Functions {
     private static final JsonNode CONDITIONS = JsonMapper.shared().readTree("""
             [{"type": "Ready", "status": "True", "reason": "KubeletReady",
@@ -33,19 +33,19 @@ final class TemplateFunctions implements GoTemplate.Functions {
              {"type": "NetworkUnavailable", "status": "False", "reason": "RouteCreated",
               "message": "RouteController created a route"}]""");
 
-    /** Where an object is in the simulated network. */
+    /** The simulated network addresses of the object being rendered. */
     interface Network {
-        /** The addresses of a node, the primary one first. */
+        /** Returns a node's IPs, primary first. */
         List<String> ofNode(String node);
 
-        /** The addresses of the pod that a template is for. */
+        /** Returns the IPs of the pod being rendered. */
         List<String> ofPod();
 
-        /** Where the kubelets' API is. */
+        /** Returns the port of the kubelet API. */
         int kubeletPort();
     }
 
-    /** For reading templates only. */
+    /** An instance that only validates function names during parsing. */
     static final TemplateFunctions NAMES = new TemplateFunctions(InstantSource.system(), "", new Network() {
         @Override
         public List<String> ofNode(String node) {
@@ -65,7 +65,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
 
     private final Map<String, GoTemplate.Function> functions = new HashMap<>();
 
-    /** @param node the node that a template is for, or whose pod it is for */
+    /** @param node the node being rendered, or the node of the pod being rendered */
     TemplateFunctions(InstantSource clock, String node, Network network) {
         addGeneral();
         add("Now", arguments -> text(Timestamps.formatMicro(clock.instant())));
@@ -89,7 +89,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         return JsonNodeFactory.instance.arrayNode().addAll(addresses.stream().map(TemplateFunctions::text).toList());
     }
 
-    /** Arguments are the node, and whether the pod is on its network. */
+    /** Returns pod IPs. The arguments are the node name and whether the pod uses the host network. */
     private static List<String> podAddresses(List<JsonNode> arguments, Network network) {
         return GoTemplate.isTrue(argument(arguments, 1))
                 ? network.ofNode(argument(arguments, 0).asString(""))
@@ -121,7 +121,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         functions.put("YAML", TemplateFunctions::yaml);
     }
 
-    /** Adds a function that looks only at the top of its arguments. */
+    /** Registers a function that does not traverse nested values in its arguments. */
     private void add(String name, Function<List<JsonNode>, JsonNode> function) {
         functions.put(name, (arguments, budget) -> {
             arguments.forEach(argument -> budget.spend(argument.stringValue("").length() / 16));
@@ -129,7 +129,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         });
     }
 
-    /** Adds a function that compares, copies or keeps all of its arguments. */
+    /** Registers a function that traverses its arguments completely to compare, copy or retain them. */
     private void deep(String name, Function<List<JsonNode>, JsonNode> function) {
         functions.put(name, (arguments, budget) -> {
             arguments.forEach(argument -> JsonCost.measured(argument, budget));
@@ -205,7 +205,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         return dict;
     }
 
-    /** JSON is YAML. The second argument says how deep it stands below the line before. */
+    /** Implements {@code YAML} by emitting JSON, which is valid YAML. The second argument is the indentation level. */
     private static JsonNode yaml(List<JsonNode> arguments, Budget budget) {
         int depth = argument(arguments, 1).asInt(0);
         budget.allocate(2L * Math.max(0, depth));

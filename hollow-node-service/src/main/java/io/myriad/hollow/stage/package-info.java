@@ -1,4 +1,4 @@
-/** KWOK's {@code Stage} resources, which say in place of the kubelets what becomes of pods and nodes. */
+/** KWOK's {@code Stage} resources, which drive the lifecycle of pods and nodes instead of the simulated kubelets. */
 @NullMarked
 package io.myriad.hollow.stage;
 

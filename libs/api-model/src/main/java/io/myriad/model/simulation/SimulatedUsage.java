@@ -16,7 +16,7 @@ import io.myriad.api.value.Quantity;
 public enum SimulatedUsage {
     CPU("cpu", "myriad.io/cpu", Quantity.parse("1m")), MEMORY("memory", "myriad.io/memory", Quantity.parse("10Mi"));
 
-    /** Names the container that a pod's other annotations are about. */
+    /** The annotation that restricts the other behavior annotations to one container. */
     private static final String CONTAINER = "myriad.io/container";
 
     private final String resource;
