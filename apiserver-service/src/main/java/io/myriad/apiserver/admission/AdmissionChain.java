@@ -21,15 +21,15 @@ public final class AdmissionChain implements AutoCloseable {
     private final List<Reloaded<?>> files;
     private final AdmissionMetrics phases;
 
-    /** A chain of plugins without informers and metrics. */
+    /** Creates a chain without informers or metrics. */
     public AdmissionChain(List<AdmissionPlugin> plugins) {
         this(plugins, List.of(), List.of(), new CompositeMeterRegistry());
     }
 
     /**
-     * @param informers the informers that the plugins read
-     * @param files the files that they follow
-     * @param registry for metrics
+     * @param informers the informers that the plugins depend on
+     * @param files the configuration files that are reloaded for the plugins
+     * @param registry the registry for admission metrics
      */
     public AdmissionChain(List<AdmissionPlugin> plugins, List<IndexedInformer<?>> informers,
             List<Reloaded<?>> files, MeterRegistry registry) {
@@ -53,7 +53,7 @@ public final class AdmissionChain implements AutoCloseable {
         return concerned;
     }
 
-    /** Whether the plugin does anything in a phase; most have a single one. */
+    /** Whether the plugin overrides the method of a phase. Most plugins are either mutating or validating. */
     private static boolean takesPart(AdmissionPlugin plugin, String phase) {
         try {
             return plugin.getClass().getMethod(phase, AdmissionPlugin.Attributes.class)
@@ -74,7 +74,7 @@ public final class AdmissionChain implements AutoCloseable {
         files.forEach(Reloaded::close);
     }
 
-    /** Whether a plugin needs the objects of an update that changes nothing but a time. */
+    /** Whether any plugin needs the decoded objects of a renewal, an update that changes only a timestamp. */
     public boolean readsRenewals(AdmissionPlugin.Attributes write) {
         for (AdmissionPlugin plugin : plugins) {
             if (plugin.readsRenewals(write)) {
@@ -84,7 +84,7 @@ public final class AdmissionChain implements AutoCloseable {
         return false;
     }
 
-    /** Lets every plugin change the object, and once more when policies or webhooks changed it. */
+    /** Runs the mutating phase, and reinvokes the plugins once if a policy or webhook changed the object. */
     public void admit(AdmissionPlugin.Attributes attributes) {
         long start = System.nanoTime();
         boolean rejected = true;
@@ -122,7 +122,7 @@ public final class AdmissionChain implements AutoCloseable {
         }
     }
 
-    /** Lets every plugin refuse the write. */
+    /** Runs the validating phase, in which any plugin can reject the request. */
     public void validate(AdmissionPlugin.Attributes attributes) {
         long first = System.nanoTime();
         long start = first;

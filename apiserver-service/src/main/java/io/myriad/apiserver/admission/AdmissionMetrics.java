@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.admission.AdmissionPlugin.Operation;
 
 /**
- * How long the phases of admission take, or one plugin, with the names, labels and buckets of kube-apiserver. Its timers
- * are found by their place: every write needs dozens. Thread-safe.
+ * Latency metrics of the admission phases or of one plugin, with the names, labels and buckets of kube-apiserver.
+ * Timers are looked up by array index, because every write records dozens. Thread-safe.
  */
 final class AdmissionMetrics {
-    /** The phases, as labels have them. */
+    /** The admission phases and their metric label values. */
     enum Phase {
         ADMIT("admit"), VALIDATE("validate");
 
@@ -44,7 +44,7 @@ final class AdmissionMetrics {
         this.tags = tags;
     }
 
-    /** Those of a phase as a whole. */
+    /** Returns the metrics for whole admission phases (upstream's step metrics). */
     static AdmissionMetrics ofPhases(MeterRegistry registry) {
         return new AdmissionMetrics(registry, "apiserver_admission_step_admission_duration_seconds", Tags.empty());
     }

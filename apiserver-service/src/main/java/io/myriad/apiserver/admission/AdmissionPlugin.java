@@ -30,8 +30,9 @@ public interface AdmissionPlugin {
      * @param namespace the namespace, or empty
      * @param name the object's name; empty on a create with generateName
      * @param user the user
-     * @param object the new object, modified in place; null on DELETE, and when only a time is new that no plugin reads
-     * @param oldObject the current object; null on CREATE, and when only such a time is new
+     * @param object the new object, modified in place; null on DELETE, and for a renewal that no plugin reads (see
+     *         {@link #readsRenewals})
+     * @param oldObject the current object; null on CREATE and for such a renewal
      * @param dryRun whether the request is a dry run
      * @param warnings records warnings for the client and audit annotations
      */
@@ -50,16 +51,16 @@ public interface AdmissionPlugin {
     /** The name of the plugin in {@code --enable-admission-plugins}. */
     String name();
 
-    /** The operations that concern the plugin; it is not called for others, and not measured. */
+    /** Returns the operations that the plugin handles. It is neither called nor measured for others. */
     default Set<Operation> operations() {
         return Set.of(Operation.CREATE, Operation.UPDATE);
     }
 
     /**
-     * Whether the plugin looks into the objects of an update that changes nothing but a time. No built-in rule does;
-     * webhooks and policies do if they are for the resource.
+     * Whether the plugin needs the decoded objects of a renewal, an update that changes only a timestamp. Built-in
+     * plugins do not; webhooks and policies do if their rules match the resource.
      *
-     * @param write the update, without its objects
+     * @param write the attributes of the update, without its objects
      */
     default boolean readsRenewals(Attributes write) {
         return false;

@@ -9,34 +9,37 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 
 /**
- * The served kinds as webhooks and policies see them: their versions, and how objects are converted, merged and
- * defaulted. Thread-safe.
+ * Gives webhooks and policies access to the served kinds: equivalent versions, conversion, merging and defaulting.
+ * Thread-safe.
  */
 public interface AdmittedObjects {
     /** A resource in one of its versions. */
     record Version(GroupVersionResource resource, GroupVersionKind kind) {}
 
-    /** The other versions in which the resource's objects are served, in discovery's order. */
+    /** Returns the equivalent resources, which serve the same objects in other versions, in discovery order. */
     List<Version> otherVersions(GroupVersionResource resource);
 
-    /** Where the objects of a kind are. */
+    /** The REST mapping of a kind: its resource and scope. */
     record Place(GroupVersionResource resource, boolean namespaced) {}
 
-    /** Where the objects of a kind are, or null when it is not served. */
+    /** Returns the REST mapping of a kind, or null if the kind is not served. */
     @Nullable
     Place place(GroupVersionKind kind);
 
-    /** The object of one version in another; a new tree. */
+    /** Converts an object to another version, returning a new tree. */
     ObjectNode converted(ObjectNode object, Version from, Version to);
 
-    /** An object of a write as somebody sees it who wants that version: of a subresource's own kind there is only one. */
+    /**
+     * Converts an object of a request to the version that a webhook or policy matched. Subresource kinds such as Scale
+     * are not converted.
+     */
     default @Nullable ObjectNode shown(@Nullable ObjectNode object, AdmissionPlugin.Attributes write, Version version) {
         return object == null || !write.ofResource() || version.resource().equals(write.resource())
                 ? object
                 : converted(object, new Version(write.resource(), write.kind()), version);
     }
 
-    /** The reverse of {@link #shown}: an object that somebody changed, as the write has it. */
+    /** Converts a mutated object back to the version of the request; the reverse of {@link #shown}. */
     default ObjectNode taken(ObjectNode object, AdmissionPlugin.Attributes write, Version version) {
         return !write.ofResource() || version.resource().equals(write.resource())
                 ? object
@@ -44,19 +47,19 @@ public interface AdmittedObjects {
     }
 
     /**
-     * The object with a configuration merged in, as server-side apply does it; read as its kind, with defaults.
+     * Merges an apply configuration into an object as server-side apply does, then decodes and defaults the result.
      *
-     * @throws IllegalArgumentException when the configuration does not fit
+     * @throws IllegalArgumentException if the configuration does not match the schema
      */
     ObjectNode merged(ObjectNode object, ObjectNode configuration, Version version);
 
     /**
-     * An object that a webhook changed, read as its kind: what the kind does not have is gone, defaults are there.
+     * Decodes an object patched by a webhook: drops unknown fields and applies defaults.
      *
-     * @throws io.myriad.api.StatusException when it is no object of the kind
+     * @throws io.myriad.api.StatusException if it cannot be decoded as the kind
      */
     ObjectNode completed(ObjectNode patched, Version version);
 
-    /** The same, but what the kind does not have is an internal error. */
+    /** Like {@link #completed}, but unknown fields cause an internal error. */
     ObjectNode completedStrictly(ObjectNode patched, Version version);
 }

@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What a plugin is configured with: webhooks, policies or their bindings, from the administrator's files and from the API.
- * Those from files come first, and guard the configurations in the API too; one in the API that rejects changes of
- * configurations could not be removed any more.
+ * The webhooks, policies or bindings of a plugin, from static manifests and from the API. Static ones run first and
+ * also apply to admission configuration objects. Those from the API do not, because one that rejects such changes could
+ * never be removed.
  *
- * @param files those from files
- * @param api those in the API
+ * @param files the configurations from static manifests
+ * @param api the configurations from the API
  */
 public record Configurations<T>(Supplier<List<T>> files, Supplier<List<T>> api) {
-    /** Those in the API alone. */
+    /** Returns configurations without static manifests. */
     public static <T> Configurations<T> inApi(Supplier<List<T>> api) {
         return new Configurations<>(List::of, api);
     }
 
     /**
-     * Those that are asked about a write, in order.
+     * Returns the configurations that apply to a request, in order.
      *
-     * @param ofConfiguration whether the write is one of a configuration
+     * @param ofConfiguration whether the request is for an admission configuration object
      */
     public List<T> of(boolean ofConfiguration, Comparator<T> order) {
         List<T> first = files.get();

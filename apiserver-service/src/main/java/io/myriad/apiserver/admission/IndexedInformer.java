@@ -19,8 +19,8 @@ import io.myriad.apiserver.storage.LocalInformer;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /**
- * An informer that keeps what a plugin needs of each object of a resource, indexed by a key such as the namespace. Looking
- * up a key without objects costs one hash lookup; nothing is listed or decoded for it. Thread-safe.
+ * An informer that caches a value derived from each object of a resource, indexed by a key such as the namespace.
+ * Looking up a key without objects costs one hash lookup; nothing is listed or decoded for it. Thread-safe.
  *
  * @param <T> the value derived from an object; immutable
  */
@@ -58,7 +58,7 @@ public final class IndexedInformer<T> implements AutoCloseable {
         });
     }
 
-    /** Begins to list and watch; returns at once. */
+    /** Starts the informer in the background. */
     public void start() {
         informer.start();
     }

@@ -17,17 +17,17 @@ public final class Reinvocation {
     private boolean second;
     private boolean needed;
 
-    /** Whether something changed the object, so that all have to run once more. */
+    /** Whether the object was changed in the first pass, so that the mutating plugins must be reinvoked. */
     boolean needed() {
         return needed && !second;
     }
 
-    /** Begins the second time. */
+    /** Starts the second pass. */
     void again() {
         second = true;
     }
 
-    /** A plugin's turn with the object as it is now. */
+    /** Returns the reinvocation state of a plugin, given the current object. */
     Turn turn(String plugin, @Nullable ObjectNode object) {
         Turn turn = turns.computeIfAbsent(plugin, first -> new Turn());
         if (second && turn.left != null && !turn.left.equals(object)) {
@@ -36,7 +36,7 @@ public final class Reinvocation {
         return turn;
     }
 
-    /** What a plugin remembers between its two turns: whom it asked, and whom it has to ask again. */
+    /** The reinvocation state of one plugin: the webhooks or policies it has invoked and those it must reinvoke. */
     public final class Turn {
         private Set<Object> asked = Set.of();
         private Set<Object> again = Set.of();
@@ -44,15 +44,17 @@ public final class Reinvocation {
 
         private Turn() {}
 
-        /** Whether it is asked now: always the first time, and the second time when the object has changed since. */
+        /**
+         * Whether a webhook or policy is due: always in the first pass, in the second only if marked for reinvocation.
+         */
         public boolean isFor(Object who) {
             return !second || again.contains(who);
         }
 
         /**
-         * One was asked.
+         * Records the invocation of a webhook or policy.
          *
-         * @param reinvoked whether it wants to see later changes
+         * @param reinvoked whether its {@code reinvocationPolicy} is {@code IfNeeded}
          * @param changed whether it changed the object
          */
         public void ran(Object who, boolean reinvoked, boolean changed) {
@@ -70,7 +72,7 @@ public final class Reinvocation {
             asked = Set.of();
         }
 
-        /** Most writes have nobody who wants to be asked again, and make no sets. */
+        /** Returns the union of two sets, without allocating in the common case that nothing needs reinvocation. */
         private static Set<Object> with(Set<Object> some, Set<Object> more) {
             if (more.isEmpty()) {
                 return some;
@@ -80,7 +82,7 @@ public final class Reinvocation {
             return all;
         }
 
-        /** The turn is over. */
+        /** Records the plugin's output, so that changes by later plugins can be detected. */
         void end(@Nullable ObjectNode object) {
             left = asked.isEmpty() || object == null ? null : object.deepCopy();
         }

@@ -2,16 +2,16 @@ package io.myriad.apiserver.admission;
 
 import java.util.function.Consumer;
 
-/** Records what accompanies the response to a write: warnings for the client, annotations for the audit event, waits. */
+/** Collects the side outputs of admission: warnings for the client, audit annotations, and webhook latency. */
 @FunctionalInterface
 public interface WarningRecorder extends Consumer<String> {
-    /** Takes a warning. */
+    /** Adds a warning to the response. */
     @Override
     void accept(String warning);
 
-    /** Takes a note for the audit log, where there is one. */
+    /** Adds an audit annotation, if the request is audited. */
     default void annotate(String key, String value) {}
 
-    /** Takes the time that webhooks took for the write. */
+    /** Records the time spent waiting for webhooks. */
     default void waited(long nanos) {}
 }

@@ -2,35 +2,35 @@ package io.myriad.apiserver.allocation;
 
 /** Allocates cluster IPs. Methods may block. Safe for concurrent use by threads and servers. */
 public interface AddressAllocator {
-    /** What became of a wish for a certain address. */
+    /** The result of requesting a specific address. */
     enum Reservation {
         RESERVED,
-        /** The same service holds it already. */
+        /** The address is already allocated to the same Service. */
         HELD,
         TAKEN,
         OUT_OF_RANGE
     }
 
     /**
-     * Reserves any free address of an IP family for a service.
+     * Allocates a free address of an IP family to a Service.
      *
-     * @throws io.myriad.api.StatusException when none is free
+     * @throws io.myriad.api.StatusException if the range is full
      */
     String allocate(String family, String namespace, String service);
 
     /**
-     * Any address that is free now, without reserving it.
+     * Returns a free address without allocating it, for dry runs.
      *
-     * @throws io.myriad.api.StatusException when none is free
+     * @throws io.myriad.api.StatusException if the range is full
      */
     String findFree(String family);
 
-    /** Reserves a certain address. */
+    /** Allocates a specific address to a Service. */
     Reservation reserve(String address, String namespace, String service);
 
-    /** Gives an address back; one that is not held is ignored. */
+    /** Releases an address. Does nothing if it is not allocated. */
     void release(String address);
 
-    /** Whether an address could be reserved now, without doing so. */
+    /** Checks whether an address could be allocated, without allocating it. */
     Reservation probe(String address);
 }

@@ -28,7 +28,7 @@ public final class AddressObjects implements AddressAllocator {
             "ipaddresses");
     private static final GroupVersionResource SERVICE_CIDRS = new GroupVersionResource("networking.k8s.io", "v1",
             "servicecidrs");
-    /** After so many random tries the range is searched from its start. */
+    /** The number of random picks before the range is searched sequentially. */
     private static final int RANDOM_TRIES = 16;
 
     private final List<AddressRange> configured;
@@ -64,7 +64,7 @@ public final class AddressObjects implements AddressAllocator {
     private Optional<String> search(AddressRange range, Predicate<String> take) {
         int size = range.size();
         int lowerBand = range.lowerBand();
-        // The upper band comes first in the search too, then the lower one.
+        // The sequential search also starts in the upper (dynamic) band and wraps around to the lower (static) one.
         for (long i = size == 0 ? 0 : -RANDOM_TRIES; i < size; i++) {
             String address = range.address(i < 0 ? range.randomIndex(random) : (int) ((lowerBand + i) % size) + 1);
             if (lookup.cached(ADDRESSES, "", address) == null && take.test(address)) {
@@ -101,7 +101,7 @@ public final class AddressObjects implements AddressAllocator {
         return first(range -> Optional.of(range).filter(one -> one.contains(address))).isPresent();
     }
 
-    /** The name of an address's object. */
+    /** Returns the canonical form of an address, which is the name of its IPAddress object. */
     private static String canonical(String address) {
         return InetAddresses.toAddrString(InetAddresses.forString(address));
     }

@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 import com.google.common.net.InetAddresses;
 
 /**
- * The usable addresses of a service range: all but the network's own and, for IPv4, the broadcast address. Requests for
- * certain addresses usually go for the low ones, so random ones come from the upper band while it lasts (KEP-3070).
+ * The usable addresses of a Service CIDR: all except the network address and, for IPv4, the broadcast address. Static
+ * allocations tend to use low addresses, so dynamic ones prefer the upper band (KEP-3070).
  *
- * @param base the network's own address as a number
+ * @param base the network address as a number
  * @param bytes 4 or 16
  */
 public record AddressRange(BigInteger base, int bytes, int prefixLength) {
@@ -21,9 +21,9 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
     private static final int MIN_HOST_BITS = 3;
 
     /**
-     * Reads a range in CIDR form.
+     * Parses a CIDR.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is malformed
      */
     public static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
@@ -40,9 +40,9 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
     }
 
     /**
-     * Reads the ranges of a cluster: the primary one, and optionally a comma and one of the other IP family.
+     * Parses the primary CIDR, optionally followed by a comma and a CIDR of the other IP family.
      *
-     * @throws IllegalArgumentException when they are not that, or one has less than 8 addresses
+     * @throws IllegalArgumentException if the list is malformed or a range has fewer than 8 addresses
      */
     public static List<AddressRange> parseAll(String cidrs) {
         List<AddressRange> ranges = Arrays.stream(cidrs.split(",", -1)).map(String::strip).map(AddressRange::parse)
@@ -80,7 +80,7 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
                 .max(BigInteger.ZERO);
     }
 
-    /** How many addresses are chosen from: the usable ones, at most the first 2^31 - 1. */
+    /** Returns the number of usable addresses, capped at 2^31 - 1. */
     int size() {
         return usable().min(BigInteger.valueOf(Integer.MAX_VALUE)).intValue();
     }
@@ -92,13 +92,13 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
                 bytes == 4 ? InetAddresses.fromIPv4BigInteger(number) : InetAddresses.fromIPv6BigInteger(number));
     }
 
-    /** Whether an address is a usable one of the range. */
+    /** Whether the address is a usable address of this range. */
     boolean contains(InetAddress address) {
         BigInteger index = InetAddresses.toBigInteger(address).subtract(base);
         return address.getAddress().length == bytes && index.signum() > 0 && index.compareTo(usable()) <= 0;
     }
 
-    /** How many low addresses are left to requests for them, as long as others are free. */
+    /** Returns the size of the static band: the low addresses that dynamic allocation uses last. */
     int lowerBand() {
         return size() <= BAND_MIN ? 0 : Math.clamp(size() / 16, BAND_MIN, BAND_MAX);
     }

@@ -36,7 +36,7 @@ public final class PortBitmap {
 
     private record State(long revision, BigInteger taken) {}
 
-    /** Changes the bitmap: gives the new one, or null to leave it. */
+    /** Returns the updated bitmap, or null for no change. */
     private interface Change {
         @Nullable
         BigInteger apply(BigInteger taken);
@@ -55,17 +55,16 @@ public final class PortBitmap {
         this.random = random;
     }
 
-    /** Whether the port lies in the range. */
     public boolean inRange(int port) {
         return port >= first && port < first + size;
     }
 
-    /** Whether the port is taken now. */
+    /** Whether the port is currently allocated. */
     public boolean isTaken(int port) {
         return inRange(port) && read().taken.testBit(port - first);
     }
 
-    /** Takes any free port. */
+    /** Allocates any free port. */
     public int allocate() {
         int[] found = {-1};
         change(taken -> {
@@ -82,7 +81,7 @@ public final class PortBitmap {
         return first + found[0];
     }
 
-    /** Takes a certain port; false when it is taken already. */
+    /** Allocates a specific port. Returns false if it is already allocated. */
     public boolean reserve(int port) {
         boolean[] free = {false};
         change(taken -> {
@@ -92,7 +91,6 @@ public final class PortBitmap {
         return free[0];
     }
 
-    /** Gives a port back. */
     public void release(int port) {
         if (inRange(port)) {
             change(taken -> taken.testBit(port - first) ? taken.clearBit(port - first) : null);
@@ -130,7 +128,7 @@ public final class PortBitmap {
 
     private byte[] encode(BigInteger taken) {
         byte[] number = taken.toByteArray();
-        // A leading zero byte only says that the number is positive.
+        // Strip the sign byte of BigInteger.
         byte[] data = number.length > 1 && number[0] == 0
                 ? Arrays.copyOfRange(number, 1, number.length)
                 : number;

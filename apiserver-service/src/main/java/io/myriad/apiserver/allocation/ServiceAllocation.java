@@ -47,13 +47,13 @@ public final class ServiceAllocation implements WriteHooks {
         return stored -> (stored ? confirm : undo).forEach(Runnable::run);
     }
 
-    /** Gives the service an address of each of its families, which the strategy has completed and validated. */
+    /** Allocates a cluster IP for each of the Service's IP families, which the strategy has defaulted and validated. */
     private void addresses(ObjectNode service, @Nullable ObjectNode old, boolean dryRun, List<Runnable> undo,
             List<Runnable> confirm) {
         ObjectNode spec = service.withObjectProperty("spec");
         List<String> held = old == null ? List.of() : clusterIps(old.path("spec"));
         List<String> wanted = new ArrayList<>(clusterIps(spec));
-        // Validation rejects a change from or to headless, and of an address.
+        // Validation rejects changing a cluster IP, and changing from or to headless.
         if (!spec.path("type").stringValue("").equals("ExternalName") && !isHeadless(spec)
                 && (old == null || !isHeadless(old.path("spec")))) {
             JsonNode families = spec.path("ipFamilies");
@@ -83,7 +83,7 @@ public final class ServiceAllocation implements WriteHooks {
             undo.add(() -> addresses.release(given));
             return given;
         } catch (StatusException failure) {
-            // The first to complain of a name that cannot be in a path is the address, which refers to its service.
+            // An invalid Service name is first detected here, by the validation of the IPAddress's parentRef.
             if (failure.status().reason() == StatusReason.INVALID) {
                 throw invalid(name, "spec.clusterIPs", "", "failed to allocate IP: " + failure.getMessage());
             }
@@ -101,7 +101,7 @@ public final class ServiceAllocation implements WriteHooks {
                     undo.add(() -> addresses.release(address));
                 }
             }
-            // By an interrupted write, or by a service of this name that exists and keeps it if this write fails.
+            // Left by an interrupted write, or owned by an existing Service of this name: do not release it on failure.
             case HELD -> {}
             case TAKEN -> throw invalid(name, "spec.clusterIPs", address,
                     failed + "provided IP is already allocated");
@@ -154,7 +154,9 @@ public final class ServiceAllocation implements WriteHooks {
         }
     }
 
-    /** Of the first port with this number that has one, or 0: a new service gets one for TCP and UDP together. */
+    /**
+     * Returns the node port already assigned to this port number, or 0. TCP and UDP ports of a new Service share it.
+     */
     private static int nodePort(JsonNode spec, int number) {
         for (JsonNode port : spec.path("ports")) {
             int given = port.path("nodePort").intValue(0);
@@ -167,7 +169,7 @@ public final class ServiceAllocation implements WriteHooks {
 
     private void reserve(String name, String field, int port, Set<Integer> held, Set<Integer> kept, boolean dryRun,
             List<Runnable> undo) {
-        // Two ports of a service may share a number when their protocols differ.
+        // Two ports of a Service may share a node port if their protocols differ.
         if (held.contains(port) || kept.contains(port)) {
             return;
         }
@@ -204,7 +206,7 @@ public final class ServiceAllocation implements WriteHooks {
             spec.put("healthCheckNodePort", given);
             kept.add(given);
         } else if (old != null && hasHealthPort(old.path("spec"))) {
-            // It may not change, which validation says.
+            // Keep the old port; validation rejects any change.
             kept.add(old.path("spec").path("healthCheckNodePort").intValue(0));
         } else {
             String name = service.path("metadata").path("name").stringValue("");

@@ -3,17 +3,17 @@ package io.myriad.apiserver.authentication;
 import java.util.Set;
 
 /**
- * Which requests may come without credentials.
+ * The configuration of anonymous authentication.
  *
- * @param allowed whether any may
- * @param paths where they may go, exactly; empty for everywhere
+ * @param allowed whether anonymous requests are enabled
+ * @param paths the exact paths that allow them; empty for all paths
  */
 public record AnonymousAccess(boolean allowed, Set<String> paths) {
     public AnonymousAccess {
         paths = Set.copyOf(paths);
     }
 
-    /** Everywhere or nowhere. */
+    /** Enables or disables anonymous requests for all paths. */
     public static AnonymousAccess of(boolean allowed) {
         return new AnonymousAccess(allowed, Set.of());
     }

@@ -12,10 +12,10 @@ public interface Authenticator {
      *
      * @param certificates the client's verified certificate chain, leaf first; empty without one
      * @param bearerToken the token of the Authorization header, or null
-     * @param path where the request goes: some paths may be open to everybody
+     * @param path the request path, since anonymous access can be restricted to some paths
      */
     record Credentials(List<X509Certificate> certificates, @Nullable String bearerToken, String path) {
-        /** Credentials that are looked at apart from a request. */
+        /** Creates credentials that are not tied to a request path. */
         public Credentials(List<X509Certificate> certificates, @Nullable String bearerToken) {
             this(certificates, bearerToken, "");
         }

@@ -14,7 +14,7 @@ public final class AuthenticatorChain implements Authenticator {
     private final AnonymousAccess anonymous;
 
     /**
-     * @param authenticators in the order in which they are asked
+     * @param authenticators the authenticators, in the order in which they are tried
      * @param anonymous which requests are served without credentials, as {@link User#ANONYMOUS}
      */
     public AuthenticatorChain(List<Authenticator> authenticators, AnonymousAccess anonymous) {
@@ -30,7 +30,7 @@ public final class AuthenticatorChain implements Authenticator {
                 return user.authenticated();
             }
         }
-        // A certificate that no authenticator takes does not make a request worse than one without any.
+        // A request whose certificate no authenticator accepts is treated as having none.
         return credentials.bearerToken() == null && anonymous.allows(credentials.path()) ? User.ANONYMOUS : null;
     }
 }

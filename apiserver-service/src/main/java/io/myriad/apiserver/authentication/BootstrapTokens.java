@@ -78,7 +78,7 @@ public final class BootstrapTokens implements Authenticator {
         }
     }
 
-    /** A date that cannot be read has passed. */
+    /** Whether the token has expired; an unparsable expiration counts as expired. */
     private boolean isExpired(String expiration) {
         try {
             Instant end = expiration.isEmpty() ? Instant.MAX : OffsetDateTime.parse(expiration).toInstant();

@@ -17,12 +17,12 @@ import io.myriad.certificates.CertificateSubject;
  * has verified the chain. Thread-safe.
  */
 public final class CertificateAuthenticator implements Authenticator {
-    /** Which extra fact names the credential. */
+    /** The key in the user's {@code extra} that identifies the credential. */
     public static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
 
     private static final int MAX_REMEMBERED = 20_000;
 
-    /** Who a certificate names, read from it once: each request of a connection shows the same one. */
+    /** Caches users by certificate, since every request on a connection presents the same one. */
     private final Map<X509Certificate, User> remembered = new ConcurrentHashMap<>();
 
     @Override

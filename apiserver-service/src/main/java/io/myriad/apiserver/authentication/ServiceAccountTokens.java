@@ -56,7 +56,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
  * the account and optionally to a pod, secret or node, and invalid once that object is gone.
  */
 public final class ServiceAccountTokens implements Authenticator, TokenIssuer, MeterBinder {
-    /** What a token may be bound to: the claim's name and where the object is. */
+    /** The kinds of objects that a token can be bound to, with their claim name and resource. */
     private enum Binding {
         POD("pod", new GroupVersionResource("", "v1", "pods"), true),
         SECRET("secret", new GroupVersionResource("", "v1", "secrets"), true),
@@ -74,11 +74,10 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     }
 
     /**
-     * How long tokens are valid.
+     * The limits on token expiration.
      *
-     * @param max the longest validity that is granted, zero for no limit
-     * @param extended whether the tokens that pods mount by default are valid for a year, for clients that never read
-     *     them again
+     * @param max the maximum lifetime, zero for no limit
+     * @param extended whether automatically mounted tokens are extended to a year, for clients that never reload them
      */
     public record Lifetimes(Duration max, boolean extended) {}
 
@@ -87,12 +86,12 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String PRIVATE_CLAIMS = "kubernetes.io";
     private static final String USER_PREFIX = "system:serviceaccount:";
-    /** Of tokens that are kept in Secrets, without end and audience. */
+    /** The issuer of legacy Secret-based tokens, which have no expiration and no audience. */
     private static final String KEPT_ISSUER = "kubernetes/serviceaccount";
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
     private static final int TOKEN_LENGTH_LIMIT = 16 * 1024;
     private static final long CLOCK_SKEW_SECONDS = 60;
-    /** An hour, and seven seconds by which the tokens are told that pods mount without having asked for them. */
+    /** One hour plus seven seconds: the expiration that identifies automatically mounted tokens. */
     private static final long MOUNTED_BY_DEFAULT_SECONDS = 3607;
     private static final long EXTENDED_SECONDS = 365L * 24 * 60 * 60;
 
@@ -109,13 +108,13 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private final LongAdder timelyUses = new LongAdder();
 
     /**
-     * @param issuers the {@code iss} claims that are accepted; the first one is that of new tokens
-     * @param audiences the audiences that this server accepts; the first ones are also the default of requests
-     * @param lifetimes how long new tokens are valid
-     * @param signingKey signs; its public key must be among {@code verificationKeys}
-     * @param verificationKeys check
-     * @param lookup finds the objects that tokens are bound to
-     * @throws IllegalArgumentException when the signing key belongs to no verification key
+     * @param issuers the accepted {@code iss} claims; the first one is used for new tokens
+     * @param audiences the audiences that this server accepts, also the default for token requests
+     * @param lifetimes the limits on the expiration of new tokens
+     * @param signingKey signs new tokens; its public key must be among {@code verificationKeys}
+     * @param verificationKeys verify tokens
+     * @param lookup reads the objects that tokens are bound to
+     * @throws IllegalArgumentException if no verification key matches the signing key
      */
     public ServiceAccountTokens(List<String> issuers, List<String> audiences, Lifetimes lifetimes,
             PrivateKey signingKey, List<PublicKey> verificationKeys, ObjectLookup lookup, InstantSource clock) {
@@ -154,7 +153,10 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         };
     }
 
-    /** Finds the signing key's id by letting each public key check a probe: private keys need not know their public one. */
+    /**
+     * Finds the signing key's ID by verifying a test signature with each public key, since a private key need not
+     * expose its public key.
+     */
     private JWSHeader header(PrivateKey signingKey) throws JOSEException {
         JWSAlgorithm algorithm = signingKey instanceof RSAPrivateKey
                 ? JWSAlgorithm.RS256
@@ -181,7 +183,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         }
     }
 
-    /** Shows how often tokens were used that are kept in Secrets, and extended ones: late, and in time. */
+    /** Registers the counters for legacy tokens and for stale and valid uses of extended tokens. */
     @Override
     public void bindTo(MeterRegistry registry) {
         FunctionCounter.builder("serviceaccount_legacy_tokens_total", keptUses, LongAdder::sum).register(registry);
@@ -189,17 +191,17 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         FunctionCounter.builder("serviceaccount_valid_tokens_total", timelyUses, LongAdder::sum).register(registry);
     }
 
-    /** The issuer of tokens issued here. */
+    /** Returns the {@code iss} claim of new tokens. */
     public String issuer() {
         return issuers.getFirst();
     }
 
-    /** How tokens may be signed. */
+    /** Returns the signing algorithms of the verification keys. */
     public List<String> algorithms() {
         return keys().getKeys().stream().map(key -> key.getAlgorithm().getName()).distinct().toList();
     }
 
-    /** The keys that check tokens, for others who do. */
+    /** Returns the verification keys as a JWKS for OIDC discovery. */
     public JWKSet keys() {
         List<JWK> keys = new ArrayList<>();
         for (Verifier verifier : verifiers) {
@@ -251,12 +253,12 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         }
         ObjectNode status = request.putObject("status");
         status.put("token", token.serialize());
-        // An extended token is to be renewed as if it were none.
+        // Report the requested expiration even for an extended token, so that kubelets refresh it as usual.
         status.put("expirationTimestamp",
                 now.plusSeconds(seconds).truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString());
     }
 
-    /** The validity that was asked for, as far as it is granted. */
+    /** Returns the requested lifetime in seconds, capped at the maximum with a warning. */
     private long granted(ObjectNode spec, Consumer<String> warnings) {
         long asked = spec.path("expirationSeconds").longValue(0);
         long max = lifetimes.max.toSeconds();
@@ -326,10 +328,10 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     }
 
     /**
-     * The user of a token that is valid for one of the audiences; null when it is not.
+     * Authenticates a token. Returns null unless it is valid for one of the audiences.
      *
      * @param token a bearer token, or null
-     * @param accepted the audiences of which the token must name one
+     * @param accepted the accepted audiences
      */
     public @Nullable User review(@Nullable String token, List<String> accepted) {
         if (token == null || token.length() > TOKEN_LENGTH_LIMIT || token.indexOf('.') < 0) {
@@ -410,7 +412,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             if (boundName.isEmpty()) {
                 continue;
             }
-            // A pod's token outlives its node object: only the pod itself decides, as upstream has it.
+            // As upstream, a pod-bound token stays valid when the Node is deleted; only the pod is checked.
             boolean nodeOfPod = binding == Binding.NODE && bound.containsKey(Binding.POD.claim);
             if (!nodeOfPod && !inUse(
                     metadata(binding.resource, binding.namespaced ? namespace : "", boundName, boundUid))) {
@@ -430,7 +432,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace), extra);
     }
 
-    /** The user of a token that is kept in a Secret: it is valid as long as that Secret holds it. */
+    /** Authenticates a legacy token, which is valid as long as its Secret contains it. */
     private @Nullable User userOfKept(String token, JWTClaimsSet claims) throws ParseException {
         String namespace = kept(claims, "namespace");
         String name = kept(claims, "service-account.name");
@@ -446,7 +448,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         }
         ObjectNode secret = lookup.cached(Binding.SECRET.resource, namespace, secretName);
         if (secret == null || !holds(secret, token)) {
-            // The cache may not have heard of a new token yet.
+            // Fall back to a live lookup: the token may be too new for the cache.
             secret = lookup.current(Binding.SECRET.resource, namespace, secretName);
         }
         return secret != null && holds(secret, token)
@@ -470,18 +472,20 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                                 .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     }
 
-    /** The metadata of an object, or null when there is none or another one has its name now. */
+    /** Returns the metadata of an object, or null if it does not exist or its UID differs. */
     private @Nullable JsonNode metadata(GroupVersionResource resource, String namespace, String name, String uid) {
         ObjectNode object = lookup.cached(resource, namespace, name);
         if (object == null) {
-            // The cache may not have heard of a new object yet.
+            // Fall back to a live lookup: the object may be too new for the cache.
             object = lookup.current(resource, namespace, name);
         }
         JsonNode metadata = object == null ? null : object.path("metadata");
         return metadata != null && metadata.path("uid").stringValue("").equals(uid) ? metadata : null;
     }
 
-    /** Whether tokens for an object are good: finalizers may hold it for ever, but they do not hold its tokens. */
+    /**
+     * Whether tokens bound to the object are still valid. They expire after its deletion even if finalizers block it.
+     */
     private boolean inUse(@Nullable JsonNode metadata) {
         if (metadata == null) {
             return false;

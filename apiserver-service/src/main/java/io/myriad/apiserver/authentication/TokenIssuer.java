@@ -11,7 +11,7 @@ public interface TokenIssuer {
      *
      * @param request a valid, defaulted TokenRequest; its {@code status} is filled in
      * @param account the ServiceAccount
-     * @param warnings takes warnings for the client
+     * @param warnings receives warnings for the client
      */
     void issue(ObjectNode request, ObjectNode account, Consumer<String> warnings);
 }

@@ -8,9 +8,9 @@ import java.util.Map;
  * An authenticated user.
  *
  * @param name the user name
- * @param uid a unique id, or empty
- * @param groups the groups, {@code system:authenticated} or {@code system:unauthenticated} included
- * @param extra further facts, such as credential ids
+ * @param uid a unique ID, or empty
+ * @param groups the groups, including {@code system:authenticated} or {@code system:unauthenticated}
+ * @param extra additional attributes, such as credential IDs
  */
 public record User(String name, String uid, List<String> groups, Map<String, List<String>> extra) {
     /** The user of requests without credentials. */
@@ -18,13 +18,13 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
 
     private static final String AUTHENTICATED = "system:authenticated";
 
-    /** The node of the pod that runs as this service account, or empty if its token does not say so. */
+    /** Returns the node name claim of a service account token, or empty if there is none. */
     public String podNode() {
         List<String> nodes = extra.getOrDefault("authentication.kubernetes.io/node-name", List.of());
         return name.startsWith("system:serviceaccount:") && nodes.size() == 1 ? nodes.getFirst() : "";
     }
 
-    /** This user as a member of the group of all who have shown who they are. */
+    /** Returns this user with the group {@code system:authenticated} added, unless it is anonymous. */
     public User authenticated() {
         if (groups.contains(AUTHENTICATED) || name.equals(ANONYMOUS.name)) {
             return this;

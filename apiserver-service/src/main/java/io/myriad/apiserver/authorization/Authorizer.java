@@ -37,7 +37,7 @@ public interface Authorizer {
                     fieldSelector);
         }
 
-        /** The answer when the request is not allowed, for a reason that may be empty. */
+        /** Returns the 403 status for this request; {@code reason} may be empty. */
         public Status forbidden(String reason) {
             String why = reason.isEmpty() ? "" : ": " + reason;
             String who = "User \"" + user.name() + "\" cannot " + verb;
@@ -54,7 +54,6 @@ public interface Authorizer {
                             + why);
         }
 
-        /** Whether this is a resource request. */
         public boolean isResource() { return !resource.isEmpty(); }
     }
 
@@ -71,7 +70,6 @@ public interface Authorizer {
     record Rule(List<String> verbs, List<String> apiGroups, List<String> resources, List<String> resourceNames,
             List<String> nonResourceUrls) {}
 
-    /** Authorizes a request. */
     Decision authorize(Attributes attributes);
 
     /** The rules that apply to the user in the namespace. */

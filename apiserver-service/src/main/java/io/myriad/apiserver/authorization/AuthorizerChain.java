@@ -10,7 +10,7 @@ import io.myriad.apiserver.authentication.User;
  * always allowed, so that a broken policy can be repaired.
  */
 public final class AuthorizerChain implements Authorizer {
-    /** The group whose members may do everything. */
+    /** The superuser group. */
     public static final String MASTERS = "system:masters";
 
     private static final Rule EVERY_RESOURCE = new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of());
@@ -55,7 +55,7 @@ public final class AuthorizerChain implements Authorizer {
             rules.addAll(authorizer.rulesFor(user, namespace));
         }
         if (user.groups().contains(MASTERS)) {
-            // A default role says the same of the masters; what is said of everybody else stays as the roles have it.
+            // Drop the duplicates that the cluster-admin binding adds for system:masters.
             rules.subList(2, rules.size()).removeAll(List.of(EVERY_RESOURCE, EVERY_PATH));
         }
         return rules;

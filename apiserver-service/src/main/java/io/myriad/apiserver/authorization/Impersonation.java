@@ -20,11 +20,11 @@ import io.myriad.api.value.Names;
 import io.myriad.apiserver.authentication.User;
 
 /**
- * Lets users act as others if the authorizer allows it.
+ * Authorizes impersonation.
  *
- * <p>The verb {@code impersonate} allows it for all that the other user may do. Since v1.36 there are narrower rights,
- * which are tried first: {@code impersonate:MODE} to be a user, together with {@code impersonate-on:MODE:VERB} for what
- * is requested. As upstream, the kind of right that last allowed a sender to impersonate is tried before the others.
+ * <p>The verb {@code impersonate} grants everything that the impersonated user may do. Constrained impersonation (since
+ * v1.36) is tried first: it requires {@code impersonate:MODE} on the identity and {@code impersonate-on:MODE:VERB} on
+ * the request. As upstream, the mode that last succeeded for a requester is tried before the others.
  */
 public final class Impersonation {
     private static final String VERB = "impersonate";
@@ -33,13 +33,13 @@ public final class Impersonation {
     private static final String NODE_PREFIX = "system:node:";
     private static final String UNAUTHENTICATED = "system:unauthenticated";
 
-    /** The kinds of rights, by whom they are about. Only users that Kubernetes does not define have more than a name. */
+    /** The impersonation modes, by type of identity. Nodes and service accounts are impersonated by name only. */
     private enum Mode {
         ASSOCIATED_NODE("associated-node"),
         ARBITRARY_NODE("arbitrary-node"),
         SERVICE_ACCOUNT("serviceaccount"),
         USER_INFO("user-info"),
-        /** The verb {@code impersonate}. */
+        /** Legacy impersonation with the verb {@code impersonate}. */
         UNCONSTRAINED("");
 
         private final String key;
@@ -62,7 +62,7 @@ public final class Impersonation {
         }
     }
 
-    /** The user name of a service account, in its parts. */
+    /** The namespace and name in a service account's user name. */
     private record Account(String namespace, String name) {
         static @Nullable Account of(String user) {
             String[] parts = user.startsWith(ACCOUNT_PREFIX)
@@ -74,9 +74,9 @@ public final class Impersonation {
     }
 
     /**
-     * Somebody who is acted as.
+     * The result of an authorized impersonation.
      *
-     * @param constraint the verb that allowed it, or empty if that was the one for everything
+     * @param constraint the constrained verb that allowed it, or empty for the legacy verb {@code impersonate}
      */
     public record Impersonated(User user, String constraint) {}
 
@@ -90,11 +90,11 @@ public final class Impersonation {
     }
 
     /**
-     * The user that a request acts as.
+     * Authorizes an impersonation and returns the impersonated user.
      *
-     * @param wanted what the request says of that user
-     * @param request the request, with the user who sends it
-     * @throws StatusException 403 when it is not allowed
+     * @param wanted the user from the impersonation headers
+     * @param request the request's attributes, with the requesting user
+     * @throws StatusException 403 if the impersonation is not allowed
      */
     public Impersonated apply(User wanted, Authorizer.Attributes request) {
         Status first = null;
@@ -126,7 +126,7 @@ public final class Impersonation {
         }
         String node = node(wanted.name());
         if (node != null) {
-            // The right to be the node that one runs on is the same on all nodes.
+            // The permission to impersonate the associated node is checked independently of the node name.
             return refusal(List.of(right(sender, verb, AUTHENTICATION, "nodes", "",
                     mode == Mode.ASSOCIATED_NODE ? "*" : node)));
         }
@@ -140,7 +140,7 @@ public final class Impersonation {
         return refusal(rights);
     }
 
-    /** Why nobody gets a narrower right to something, or empty. */
+    /** Returns why constrained impersonation never allows this attribute, or empty if it can be allowed. */
     private static String ban(Authorizer.Attributes right) {
         String key = right.subresource();
         return switch (right.resource()) {
@@ -158,7 +158,7 @@ public final class Impersonation {
         };
     }
 
-    /** What somebody has to be allowed who wants to be a user: a right for each thing that is said of that user. */
+    /** Returns the authorization checks for impersonating a user: one each for the name, UID, groups and extras. */
     private static List<Authorizer.Attributes> rights(User sender, String verb, String group, User wanted) {
         List<Authorizer.Attributes> rights = new ArrayList<>();
         Account account = Account.of(wanted.name());
@@ -190,14 +190,14 @@ public final class Impersonation {
         return null;
     }
 
-    /** The sender as the same on all nodes: which facts are known of it, but not what they are. */
+    /** Returns the requester with only the keys of its extras, so that it is identical on all nodes. */
     private static User withoutValues(User sender) {
         return new User(sender.name(), sender.uid(), sender.groups(), Map.of(
                 "authentication.kubernetes.io/associated-node-keys",
                 List.copyOf(new TreeSet<>(sender.extra().keySet()))));
     }
 
-    /** The user with the groups that follow from its name. */
+    /** Returns the user with the groups implied by its name added. */
     private static User complete(User wanted, Mode mode) {
         List<String> groups = new ArrayList<>(wanted.groups());
         Account account = Account.of(wanted.name());
@@ -214,7 +214,7 @@ public final class Impersonation {
         return new User(wanted.name(), wanted.uid(), List.copyOf(groups), wanted.extra());
     }
 
-    /** The node of which this is the user name, or null. */
+    /** Returns the node name in a {@code system:node:} user name, or null. */
     private static @Nullable String node(String user) {
         String name = user.startsWith(NODE_PREFIX) ? user.substring(NODE_PREFIX.length()) : "";
         return Names.dns1123Subdomain(name).isEmpty() ? name : null;

@@ -18,7 +18,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
  * their pods refer to and write their own objects. The content of writes is checked by the admission plugin
  * NodeRestriction.
  *
- * <p>What all nodes may do is defined by the role {@code system:node}, which is bound to nobody.
+ * <p>The static permissions of all nodes come from the ClusterRole {@code system:node}, which has no subjects.
  */
 public final class NodeAuthorizer implements Authorizer {
     private static final String NODE_PREFIX = "system:node:";
@@ -40,15 +40,15 @@ public final class NodeAuthorizer implements Authorizer {
     private final List<PolicyRule> nodeRules;
 
     /**
-     * @param lookup finds pods, and what they refer to
-     * @param nodeRole the role {@code system:node}
+     * @param lookup reads pods and the objects they reference
+     * @param nodeRole the ClusterRole {@code system:node}
      */
     public NodeAuthorizer(ObjectLookup lookup, ObjectNode nodeRole) {
         this.relations = new NodeRelations(lookup);
         this.nodeRules = PolicyRule.of(nodeRole.path("rules"));
     }
 
-    /** The name of the node that the user is, empty when it has none, or null when the user is no node. */
+    /** Returns the node name of a kubelet's identity, which may be empty, or null if the user is not a node. */
     public static @Nullable String nodeName(User user) {
         return user.name().startsWith(NODE_PREFIX) && user.groups().contains(NODES_GROUP)
                 ? user.name().substring(NODE_PREFIX.length())
@@ -206,7 +206,7 @@ public final class NodeAuthorizer implements Authorizer {
                 if (!READS.contains(verb)) {
                     yield writes || verb.equals("create") ? ALLOWED : NO_OPINION;
                 }
-                // By name alone, so that a node can look for itself before it exists.
+                // Compare only the name, so that a kubelet can get its Node before it exists.
                 yield request.name().equals(node)
                         ? ALLOWED
                         : denied("node '" + node + "' cannot read "
@@ -239,7 +239,7 @@ public final class NodeAuthorizer implements Authorizer {
         };
     }
 
-    /** Whether the request is about objects of this node alone. */
+    /** Whether the request's field selector restricts it to objects of this node. */
     private static boolean selects(Attributes request, String node) {
         try {
             return FieldSelector.parse(request.fieldSelector()).requirements().stream()
@@ -255,6 +255,6 @@ public final class NodeAuthorizer implements Authorizer {
 
     @Override
     public List<Rule> rulesFor(User user, String namespace) {
-        return List.of(); // what a node may do depends on its pods
+        return List.of(); // a node's permissions depend on its pods and cannot be listed as rules
     }
 }

@@ -19,7 +19,7 @@ final class NodeRelations {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final GroupVersionResource CLAIMS = new GroupVersionResource("", "v1", "persistentvolumeclaims");
     private static final GroupVersionResource VOLUMES = new GroupVersionResource("", "v1", "persistentvolumes");
-    /** The secrets of a CSI volume that kubelets read; the others are for the controllers of its driver. */
+    /** The secret references of a CSI volume that kubelets read; the others are for the driver's controller. */
     private static final Set<String> NODE_SECRETS = Set.of("nodePublishSecretRef", "nodeStageSecretRef",
             "nodeExpandSecretRef");
 
@@ -79,7 +79,7 @@ final class NodeRelations {
         return false;
     }
 
-    /** The volume that is bound to a claim: both say so, as anybody may write the name of a volume into a claim. */
+    /** Returns the volume bound to a claim. Both must reference each other, since users can set any volumeName. */
     private @Nullable ObjectNode boundTo(String namespace, String claim) {
         ObjectNode object = lookup.cached(CLAIMS, namespace, claim);
         String name = object == null ? "" : object.path("spec").path("volumeName").stringValue("");
@@ -89,7 +89,7 @@ final class NodeRelations {
                 && bound.path("name").stringValue("").equals(claim) ? volume : null;
     }
 
-    /** The node's pods but those that it has made itself: a node gives itself no rights. */
+    /** Returns the node's pods except mirror pods, which a node could create to grant itself access. */
     private List<ObjectNode> pods(String node, String namespace) {
         return lookup.select(PODS, namespace, "spec.nodeName", node).stream()
                 .filter(pod -> !pod.path("metadata").path("annotations").has("kubernetes.io/config.mirror")).toList();

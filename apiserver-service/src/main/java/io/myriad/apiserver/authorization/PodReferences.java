@@ -7,12 +7,12 @@ import tools.jackson.databind.JsonNode;
 
 /** The objects that a pod refers to, by kind, which its node must be able to read. */
 public final class PodReferences {
-    /** What a pod may refer to. */
+    /** The kinds of objects that a pod can reference. */
     public enum Kind {
         SERVICE_ACCOUNT, SECRET, CONFIG_MAP, CLAIM, RESOURCE_CLAIM
     }
 
-    /** Volumes that need nothing of the API; the secrets that some of them take are looked for by their kind. */
+    /** Volume types that need no API objects, apart from secret references, which are collected separately. */
     private static final Set<String> SELF_CONTAINED = Set.of("awsElasticBlockStore", "azureDisk", "cephfs", "cinder",
             "downwardAPI", "emptyDir", "fc", "flexVolume", "flocker", "gcePersistentDisk", "gitRepo", "hostPath",
             "image", "iscsi", "nfs", "photonPersistentDisk", "portworxVolume", "quobyte", "rbd", "scaleIO", "storageos",
@@ -20,7 +20,7 @@ public final class PodReferences {
 
     private PodReferences() {}
 
-    /** The names a pod refers to. */
+    /** Returns the names of the objects of one kind that a pod references. */
     public static Set<String> of(JsonNode pod, Kind kind) {
         JsonNode spec = pod.path("spec");
         Set<String> names = new HashSet<>();
@@ -42,7 +42,7 @@ public final class PodReferences {
         return names;
     }
 
-    /** The first resource of the API that the pod needs, or empty when it can run without any. */
+    /** Returns the first API resource that the pod references, or empty if it references none. */
     public static String firstNeeded(JsonNode pod) {
         if (!of(pod, Kind.SERVICE_ACCOUNT).isEmpty()) {
             return "serviceaccounts";

@@ -10,7 +10,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One rule of a role, and how requests are held against it.
+ * An RBAC policy rule and its matching logic.
  *
  * @param verbs verbs, or {@code *}
  * @param apiGroups groups, or {@code *}
@@ -42,13 +42,13 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
                 : hasPath(request.path());
     }
 
-    /** What the owned rules do not grant of the wanted ones, a rule for each combination. */
+    /** Returns the permissions in {@code wanted} that {@code owned} does not cover, as single-permission rules. */
     static List<PolicyRule> uncovered(List<PolicyRule> owned, List<PolicyRule> wanted) {
         return wanted.stream().flatMap(rule -> rule.simple().stream())
                 .filter(simple -> owned.stream().noneMatch(own -> own.coversSimple(simple))).toList();
     }
 
-    /** The rules, with one for all verbs on the same thing. */
+    /** Compacts rules that differ only in their verbs. */
     static List<PolicyRule> merged(List<PolicyRule> rules) {
         Map<PolicyRule, Set<String>> verbs = new LinkedHashMap<>();
         for (PolicyRule rule : rules) {
@@ -62,7 +62,7 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
         return new PolicyRule(others, apiGroups, resources, resourceNames, nonResourceUrls);
     }
 
-    /** The rule for people, as kubectl's users know it. */
+    /** Formats the rule for error messages, as kube-apiserver does. */
     String shown() {
         List<String> parts = new ArrayList<>();
         show(parts, "APIGroups", apiGroups);
@@ -79,7 +79,7 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
         }
     }
 
-    /** Whether this rule grants everything that {@code other}, which names one thing in each dimension, grants. */
+    /** Whether this rule covers {@code other}, which has a single verb, group, resource and name. */
     boolean coversSimple(PolicyRule other) {
         if (!hasVerb(other.verbs.getFirst())) {
             return false;
@@ -96,7 +96,7 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
                 || !other.resourceNames.isEmpty() && resourceNames.contains(other.resourceNames.getFirst()));
     }
 
-    /** The rule as one rule for each combination of what it names. */
+    /** Breaks the rule down into one rule per combination of verb, group, resource and name. */
     List<PolicyRule> simple() {
         List<PolicyRule> result = new ArrayList<>();
         for (String verb : verbs) {

@@ -23,10 +23,10 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     private final RbacPolicy policy = new RbacPolicy();
     private final List<LocalInformer> informers = new ArrayList<>();
 
-    /** Where the objects of a resource are, and how they are decoded. */
+    /** The storage of a resource, with its decoder. */
     public record Source(ObjectStorage storage, Function<CachedObject, ObjectNode> decoder) {}
 
-    /** @param sources gives the source of a resource of the RBAC group */
+    /** @param sources returns the storage of an RBAC resource */
     public RbacAuthorizer(Function<GroupVersionResource, Source> sources) {
         follow(sources, "clusterroles", policy::putRole, policy::removeRole);
         follow(sources, "roles", policy::putRole, policy::removeRole);
@@ -57,7 +57,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         }));
     }
 
-    /** Starts to follow roles and bindings; until the result completes, requests may be refused for want of them. */
+    /** Starts the informers for roles and bindings. Until the future completes, requests may be wrongly denied. */
     public CompletableFuture<Void> start() {
         informers.forEach(LocalInformer::start);
         return CompletableFuture.allOf(informers.stream().map(LocalInformer::synced).toArray(CompletableFuture[]::new));
@@ -125,8 +125,8 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     }
 
     /**
-     * What a user would grant without having it: the rules of {@code wanted} (a role's {@code rules}) that the user's own
-     * do not cover, for people; empty when all are covered.
+     * Returns the rules in {@code wanted} that the user does not hold, formatted for an error message; empty if the
+     * user holds them all.
      */
     public List<String> escalations(User user, String namespace, JsonNode wanted) {
         List<PolicyRule> owned = new ArrayList<>();

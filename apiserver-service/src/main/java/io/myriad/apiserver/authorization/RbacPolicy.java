@@ -19,17 +19,19 @@ import io.myriad.apiserver.authentication.User;
  * binding before its role; as in kube-apiserver, it then grants nothing.
  */
 final class RbacPolicy {
-    /** What a binding is found by. {@code namespace} is set for service accounts only. */
+    /** A binding's subject, used as an index key. {@code namespace} is set for service accounts only. */
     record Subject(String kind, String namespace, String name) {
         String shown() {
             return kind + " \"" + name + (namespace.isEmpty() ? "" : "/" + namespace) + "\"";
         }
     }
 
-    /** A binding: {@code namespace} is empty for cluster role bindings, {@code clusterRole} says which kind it names. */
+    /**
+     * A binding. {@code namespace} is empty for a ClusterRoleBinding; {@code clusterRole} is the kind of its roleRef.
+     */
     record Binding(String namespace, String name, boolean clusterRole, String role, List<Subject> subjects) {}
 
-    /** An object's place. */
+    /** The namespace and name of a role or binding. */
     private record Key(String namespace, String name) {}
 
     private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
@@ -87,17 +89,16 @@ final class RbacPolicy {
         return new Subject(kind, namespace, subject.path("name").stringValue(""));
     }
 
-    /** Receives a binding that concerns a user, the subject that matched, and the rules of its role. */
+    /** Visits each binding that applies to a user, with the matching subject, and then the rules of its role. */
     interface Visitor extends Predicate<PolicyRule> {
         /** Called before the rules of each binding. */
         default void binding(Binding binding, Subject subject) {}
     }
 
     /**
-     * Visits the rules that hold for a user in a namespace (cluster-wide ones, and those of the namespace's bindings)
-     * until the visitor is satisfied.
+     * Visits the cluster-wide and namespaced rules that apply to a user, until the visitor returns true.
      *
-     * @return whether it was
+     * @return whether the visitor returned true
      */
     boolean visit(User user, String namespace, Visitor visitor) {
         for (String group : user.groups()) {
@@ -131,7 +132,7 @@ final class RbacPolicy {
         return false;
     }
 
-    /** The roles that bindings of a user name and that do not exist, as errors name them. */
+    /** Returns the missing roles that the user's bindings refer to, formatted for an error message. */
     List<String> missingRoles(User user, String namespace) {
         Set<String> missing = new TreeSet<>();
         visit(user, namespace, new Visitor() {
@@ -151,7 +152,7 @@ final class RbacPolicy {
         return List.copyOf(missing);
     }
 
-    /** The rules of a role; none when there is no such role. */
+    /** Returns the rules of a role; empty if the role does not exist. */
     List<PolicyRule> rules(String namespace, String role) {
         return roles.getOrDefault(new Key(namespace, role), List.of());
     }

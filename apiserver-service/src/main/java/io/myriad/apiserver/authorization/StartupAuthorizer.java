@@ -21,9 +21,9 @@ public final class StartupAuthorizer implements Authorizer {
     private final Duration patience;
 
     /**
-     * @param authorizer decides
-     * @param ready done when it knows what it needs
-     * @param patience how long a request waits for that; afterwards the refusal stands
+     * @param authorizer the delegate
+     * @param ready completes when the delegate's informers have synced
+     * @param patience how long a denied request waits for that before the denial is returned
      */
     public StartupAuthorizer(Authorizer authorizer, Future<?> ready, Duration patience) {
         this.authorizer = authorizer;

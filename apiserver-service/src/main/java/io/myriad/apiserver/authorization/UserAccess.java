@@ -6,7 +6,7 @@ import java.util.Map;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.cel.Access;
 
-/** What a user may do, for CEL expressions. */
+/** Backs the CEL {@code authorizer} variable for one user. */
 public record UserAccess(Authorizer authorizer, User user) implements Access {
     @Override
     public Answer check(Question question) {

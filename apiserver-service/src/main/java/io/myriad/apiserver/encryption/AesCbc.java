@@ -6,7 +6,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** {@code aescbc}: 16 bytes that begin the chain, then whole blocks with PKCS #7 padding. Nothing shows a change of the bytes. */
+/** {@code aescbc}: a 16-byte IV, then the ciphertext with PKCS #7 padding. Not authenticated. */
 final class AesCbc implements ValueCipher {
     private static final int BLOCK_BYTES = 16;
 
@@ -19,7 +19,7 @@ final class AesCbc implements ValueCipher {
     }
 
     private static Cipher cipher() throws GeneralSecurityException {
-        // The JDK's name for the padding of PKCS #7, whatever the size of a block.
+        // The JDK calls PKCS #7 padding PKCS5Padding, regardless of the block size.
         return Cipher.getInstance("AES/CBC/PKCS5Padding");
     }
 

@@ -7,8 +7,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * {@code aesgcm}: a nonce of 12 bytes, the encrypted bytes, a tag of 16. A value is bound to its key in the store. Nonces are
- * random, so that a key has to be replaced before it has written some billion values.
+ * {@code aesgcm}: a 12-byte nonce, the ciphertext, a 16-byte tag. The storage key is the authenticated data. Nonces are
+ * random, so a key must be rotated before it has encrypted a few billion values.
  */
 final class AesGcm implements ValueCipher {
     private static final int NONCE_BYTES = 12;

@@ -27,9 +27,9 @@ public final class EncryptedStore implements KeyValueStore {
     private final Supplier<EncryptionConfiguration> configuration;
 
     /**
-     * @param store keeps the encrypted values
-     * @param resources the resource that a key belongs to, or null
-     * @param configuration the one that counts now
+     * @param store the underlying store
+     * @param resources maps a key to its group resource, or to null
+     * @param configuration supplies the current configuration
      */
     public EncryptedStore(KeyValueStore store, Function<String, @Nullable String> resources,
             Supplier<EncryptionConfiguration> configuration) {
@@ -142,7 +142,7 @@ public final class EncryptedStore implements KeyValueStore {
         });
     }
 
-    /** A value that no key reads is passed on as it is: it is no object, and is left out. */
+    /** Decrypts a change. An undecryptable value is passed on unchanged, so that the cache skips it as corrupt. */
     private Change decrypted(Change change) {
         byte[] value = change.value();
         if (value == null) {

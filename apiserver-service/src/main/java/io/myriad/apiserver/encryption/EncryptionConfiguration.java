@@ -34,7 +34,7 @@ public final class EncryptionConfiguration {
     private static final List<String> PROVIDERS = List.of("aescbc", "aesgcm", "secretbox", "identity", "kms");
     private static final Set<Integer> AES_KEY_BYTES = Set.of(16, 24, 32);
     private static final Set<Integer> SECRETBOX_KEY_BYTES = Set.of(32);
-    /** What upstream stores beside objects, and does not let encrypt by name. */
+    /** Upstream's non-REST storage resources, which cannot be named in the configuration. */
     private static final Set<String> NO_RESOURCES = Set.of("apiserveripinfo", "serviceipallocations",
             "servicenodeportallocations");
 
@@ -47,11 +47,10 @@ public final class EncryptionConfiguration {
     }
 
     /**
-     * Reads a file.
+     * Reads a configuration file.
      *
-     * @param plugins connects to key management plugins
-     * @throws IOException when it cannot be read, or says what makes no sense; the message names the file and the field, and
-     *     shows no key
+     * @param plugins connects to KMS plugins
+     * @throws IOException if the file is unreadable or invalid; the message names the file and the field, never a key
      */
     public static EncryptionConfiguration read(Path file, KmsPlugins plugins) throws IOException {
         return ConfigFile.read(file, document -> of(document, plugins));
@@ -73,7 +72,7 @@ public final class EncryptionConfiguration {
                 return new Providers.Key("k8s:enc:kms:v2:" + name + ":", plugged.getLast());
             });
             for (String resource : resources(entry.at("resources"))) {
-                // An earlier entry for the whole group, or for everything, stands before this one.
+                // An earlier wildcard entry for the group or for all resources masks this one.
                 boolean masked = keys.containsKey(ANY + "." + group(resource)) && !resource.startsWith(ANY)
                         || keys.containsKey("*.*") && !resource.equals("*.*");
                 if (!masked) {
@@ -184,7 +183,7 @@ public final class EncryptionConfiguration {
         }
     }
 
-    /** Line ends are skipped, as a YAML block scalar has one. */
+    /** Decodes a base64 secret, ignoring line breaks such as that of a YAML block scalar. */
     private static byte[] base64(ConfigNode secret) {
         String text = secret.requiredText().replace("\r", "").replace("\n", "");
         try {
@@ -194,20 +193,20 @@ public final class EncryptionConfiguration {
         }
     }
 
-    /** Whether a key management plugin is asked for keys. */
+    /** Whether any provider is a KMS plugin. */
     public boolean hasPlugins() {
         return !plugged.isEmpty();
     }
 
-    /** Whether all key management plugins work. */
+    /** Whether all KMS plugins are healthy. */
     public boolean pluginsAreHealthy() {
         return plugged.stream().allMatch(KmsCipher::isHealthy);
     }
 
     /**
-     * How a resource's values are stored.
+     * Returns the providers for a resource.
      *
-     * @param resource the plural, and behind a dot the group if it has a name
+     * @param resource the group resource, such as {@code deployments.apps}
      */
     Providers of(String resource) {
         Providers own = byResource.get(resource);

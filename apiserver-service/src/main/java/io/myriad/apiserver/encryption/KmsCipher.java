@@ -23,29 +23,31 @@ import org.slf4j.LoggerFactory;
 import io.myriad.apiserver.encryption.KmsPlugin.WrappedKey;
 
 /**
- * The provider {@code kms}, version 2: derives a key for each value from a secret that the KMS plugin has encrypted,
- * and stores the encrypted secret with the value. The plugin is called when its own key changes and once for each
- * secret that is read, so it may be unavailable for a few minutes.
+ * The KMS v2 provider. Derives a data encryption key (DEK) per value from a seed, and stores the seed, encrypted by the
+ * KMS plugin, with the value. The plugin is called when its key changes and once per distinct seed read, so it can be
+ * unavailable for a few minutes.
  */
 final class KmsCipher implements ValueCipher {
     private static final Logger log = LoggerFactory.getLogger(KmsCipher.class);
-    /** How often the plugin is asked which key it has. */
+    /** The interval for polling the plugin's current key ID. */
     private static final long CHECK_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** How long a secret is used for writing without a word from the plugin. */
+    /** How long a DEK seed is used for writes after the plugin last confirmed its key ID. */
     private static final long VALID_NANOS = TimeUnit.MINUTES.toNanos(3);
-    /** How long health checks take the plugin's last answer, and its last failure. */
+    /** How long a positive health check result is cached; the next constant is for a negative one. */
     private static final long HEALTHY_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final long UNHEALTHY_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int MAX_REMEMBERED = 1000;
     private static final int KEY_BYTES = 32;
 
-    /** Fields of a stored value. */
+    /** Field numbers of the stored EncryptedObject. */
     private static final int DATA = 1;
     private static final int SECRET = 3;
     private static final int ANNOTATIONS = 4;
     private static final int SECRET_TYPE = 5;
-    /** The secret is a seed, from which each value's first bytes make its key; otherwise it is the key itself. */
+    /**
+     * The DEK source type for a seed, from which each value's DEK is derived. Otherwise the source is the DEK itself.
+     */
     private static final long SEED = 1;
 
     private final KmsPlugin plugin;
@@ -55,7 +57,7 @@ final class KmsCipher implements ValueCipher {
     private final Map<WrappedKey, byte[]> remembered = new ConcurrentHashMap<>();
     private volatile @Nullable Secret current;
     private volatile long nextCheckNanos;
-    /** Guarded by {@link #asking}, like the next one. */
+    /** This and the next field are guarded by {@link #asking}. */
     private boolean healthy;
     private long healthKnownUntilNanos;
 
@@ -68,7 +70,7 @@ final class KmsCipher implements ValueCipher {
         this.healthKnownUntilNanos = nanoTime.getAsLong();
     }
 
-    /** Whether the plugin works, and gives a new secret where it has a new key. */
+    /** Checks the plugin's health, and rotates the DEK seed if its key ID has changed. */
     boolean isHealthy() {
         asking.lock();
         try {

@@ -17,8 +17,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 
 /**
- * A key management plugin: keeps the key that encrypts other keys, and speaks {@code v2.KeyManagementService}. Messages are read as
- * fields by number; annotations are passed on as they came.
+ * A client of a KMS v2 plugin ({@code v2.KeyManagementService}), which holds the key encryption key. Messages are
+ * handled by field number; annotations are passed through unchanged.
  */
 final class KmsPlugin {
     private static final MethodDescriptor.Marshaller<UnknownFieldSet> MARSHALLER = new MethodDescriptor.Marshaller<>() {
@@ -37,7 +37,7 @@ final class KmsPlugin {
             }
         }
     };
-    /** Of the answer to Encrypt, and of a stored value: under which key it is. */
+    /** The field number of the key ID in both EncryptResponse and the stored EncryptedObject. */
     static final int KEY_ID = 2;
 
     private static final int FIRST = 1;
@@ -53,22 +53,22 @@ final class KmsPlugin {
     private final Duration timeout;
 
     /**
-     * A key that the plugin has encrypted.
+     * A DEK source encrypted by the plugin.
      *
-     * @param encrypted what the plugin gave for it
-     * @param keyId the plugin's key
-     * @param annotations entries of a map, which the plugin wants to see again
+     * @param encrypted the ciphertext
+     * @param keyId the ID of the plugin's key
+     * @param annotations the map entries that must be passed back for decryption
      */
     record WrappedKey(ByteString encrypted, ByteString keyId, UnknownFieldSet.Field annotations) {}
 
-    /** @param socket where it listens, for messages */
+    /** @param socket the plugin's socket address, for error messages */
     KmsPlugin(String socket, Channel channel, Duration timeout) {
         this.socket = socket;
         this.channel = channel;
         this.timeout = timeout;
     }
 
-    /** The id of the key with which the plugin encrypts now. */
+    /** Returns the ID of the key that the plugin currently encrypts with. */
     ByteString currentKeyId() throws GeneralSecurityException {
         UnknownFieldSet answer = call("Status", UnknownFieldSet.getDefaultInstance());
         String version = first(answer, FIRST).toStringUtf8();
@@ -122,7 +122,7 @@ final class KmsPlugin {
         return UnknownFieldSet.Field.newBuilder().addLengthDelimited(value).build();
     }
 
-    /** The value of a field that is there once, or nothing. */
+    /** Returns the value of a non-repeated bytes field; empty if it is absent. */
     static ByteString first(UnknownFieldSet message, int number) {
         var values = message.getField(number).getLengthDelimitedList();
         return values.isEmpty() ? ByteString.EMPTY : values.getLast();

@@ -17,17 +17,17 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 
-/** Connections to key management plugins, one for each socket, which configurations that replace each other share. */
+/** The connections to KMS plugins, one per socket, kept across configuration reloads. */
 public final class KmsPlugins implements AutoCloseable {
     private final Map<String, ManagedChannel> channels = new HashMap<>();
-    /** By transport, created on demand. */
+    /** Event loop groups by transport, created on demand. */
     private final Map<String, EventLoopGroup> loops = new HashMap<>();
 
     /**
-     * The plugin that listens on a socket, which need not be there yet.
+     * Returns a client for the plugin at a socket, which need not exist yet.
      *
      * @param socket a path, or {@code @NAME} for an abstract socket
-     * @throws IllegalArgumentException when this system has no such sockets
+     * @throws IllegalArgumentException if the platform does not support the socket type
      */
     synchronized KmsPlugin at(String socket, Duration timeout) {
         return new KmsPlugin(socket, channels.computeIfAbsent(socket,

@@ -7,18 +7,18 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which the values of some resources may be stored: the first one writes, all of them read. Immutable. */
+/** The ordered encryption providers of some resources: the first encrypts, and all can decrypt. Immutable. */
 record Providers(List<Key> keys) {
-    /** What every encrypted value begins with. */
+    /** The prefix of every encrypted value. */
     private static final byte[] ENCRYPTED = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
-    /** Of resources that nothing is said about. */
+    /** The identity provider, for resources that are not configured. */
     static final Providers PLAIN = new Providers(List.of(new Key("", null)));
 
     /**
-     * A key under its name.
+     * A named key of a provider.
      *
-     * @param prefix what its values begin with: {@code k8s:enc:aescbc:v1:NAME:}, or empty for values as they are
-     * @param cipher encrypts, or null for values as they are
+     * @param prefix the prefix of its values, such as {@code k8s:enc:aescbc:v1:NAME:}; empty for the identity provider
+     * @param cipher the cipher; null for the identity provider
      */
     record Key(byte[] prefix, @Nullable ValueCipher cipher) {
         Key(String prefix, @Nullable ValueCipher cipher) {
@@ -45,7 +45,7 @@ record Providers(List<Key> keys) {
         return stored;
     }
 
-    /** @throws GeneralSecurityException when no key reads the value; the message says why and shows nothing of it */
+    /** @throws GeneralSecurityException if no key can decrypt the value; the message contains none of its data */
     byte[] read(byte[] stored, String place) throws GeneralSecurityException {
         GeneralSecurityException why = null;
         for (Key key : keys) {
@@ -58,14 +58,14 @@ record Providers(List<Key> keys) {
             try {
                 return key.cipher.decrypt(stored, key.prefix.length, place.getBytes(StandardCharsets.UTF_8));
             } catch (GeneralSecurityException otherKey) {
-                // Two keys may have the same name while one replaces the other.
+                // Try the next key: two keys may share a name during a rotation.
                 why = otherKey;
             }
         }
         throw why != null ? why : new GeneralSecurityException("no matching key in the encryption configuration");
     }
 
-    /** Whether a value was written by another key than the one that writes now. */
+    /** Whether a value is stale, that is, not encrypted with the current write key. */
     boolean isOutdated(byte[] stored, String place) {
         Key first = keys.getFirst();
         if (!first.wrote(stored)) {

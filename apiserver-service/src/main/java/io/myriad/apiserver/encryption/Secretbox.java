@@ -9,7 +9,7 @@ import org.bouncycastle.crypto.macs.Poly1305;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
 
-/** {@code secretbox} of NaCl, XSalsa20 with Poly1305: a nonce of 24 bytes, a tag of 16, the encrypted bytes. */
+/** NaCl's {@code secretbox} (XSalsa20 and Poly1305): a 24-byte nonce, a 16-byte tag, the ciphertext. */
 final class Secretbox implements ValueCipher {
     private static final int NONCE_BYTES = 24;
     private static final int TAG_BYTES = 16;
@@ -23,7 +23,7 @@ final class Secretbox implements ValueCipher {
         this.random = random;
     }
 
-    /** The key stream's first bytes are the tag's key; what follows encrypts. */
+    /** Fills {@code tagKey} with the start of the key stream, for Poly1305; the rest of the stream encrypts. */
     private XSalsa20Engine stream(byte[] nonce, byte[] tagKey) {
         XSalsa20Engine stream = new XSalsa20Engine();
         stream.init(true, new ParametersWithIV(new KeyParameter(key), nonce));

@@ -2,24 +2,24 @@ package io.myriad.apiserver.encryption;
 
 import java.security.GeneralSecurityException;
 
-/** One way to encrypt values, with one key. Safe for any thread. */
+/** Encrypts and decrypts values with one key. Thread-safe. */
 interface ValueCipher {
     /**
      * Encrypts a value.
      *
-     * @param place the value's key in the store, to which it may be bound
+     * @param place the value's storage key, which the cipher may use as authenticated data
      */
     byte[] encrypt(byte[] value, byte[] place) throws GeneralSecurityException;
 
     /**
-     * The value that was encrypted.
+     * Decrypts a value.
      *
-     * @param from where it begins in {@code stored}
-     * @throws GeneralSecurityException when the key is another one, or the value is damaged
+     * @param from the offset of the ciphertext in {@code stored}
+     * @throws GeneralSecurityException if the key is wrong or the value is corrupt
      */
     byte[] decrypt(byte[] stored, int from, byte[] place) throws GeneralSecurityException;
 
-    /** Whether a value that can be read would be encrypted with another key now. */
+    /** Whether a decryptable value is stale, that is, would be encrypted with a different key now. */
     default boolean isOutdated(byte[] stored, int from) throws GeneralSecurityException {
         return false;
     }

@@ -29,9 +29,9 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /**
- * Configures flow control as the cluster's FlowSchemas and PriorityLevelConfigurations say, and keeps the condition
- * {@code Dangling} of FlowSchemas: whether the priority level that they name is missing. Several API servers may do
- * this at the same time.
+ * Configures flow control from the cluster's FlowSchemas and PriorityLevelConfigurations, and maintains the
+ * {@code Dangling} condition of FlowSchemas whose priority level is missing. Several API servers may run it
+ * concurrently.
  */
 public final class ConfigurationFollower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ConfigurationFollower.class);
@@ -41,7 +41,7 @@ public final class ConfigurationFollower implements AutoCloseable {
             "prioritylevelconfigurations");
     private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
-    /** How often priority levels lend each other seats. */
+    /** The interval at which seat borrowing between priority levels is adjusted. */
     private static final long DIVISION_SECONDS = 10;
 
     private final FlowControl control;
@@ -56,8 +56,8 @@ public final class ConfigurationFollower implements AutoCloseable {
             .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("divide-seats").factory());
 
     /**
-     * @param schemas where {@link #SCHEMAS} are
-     * @param levels where {@link #LEVELS} are
+     * @param schemas the storage of {@link #SCHEMAS}
+     * @param levels the storage of {@link #LEVELS}
      */
     public ConfigurationFollower(FlowControl control, ObjectStorage schemas, ObjectStorage levels, ObjectLookup lookup,
             ObjectWriter writer, InstantSource clock) {
@@ -72,7 +72,7 @@ public final class ConfigurationFollower implements AutoCloseable {
         return new LocalInformer(resource.resource(), storage, LocalInformer.Handler.ofAny(changed::release));
     }
 
-    /** Begins, and goes on in the background. Done once flow control is configured. */
+    /** Starts in the background. The future completes when the first configuration has been applied. */
     public Future<Void> start() {
         informers.forEach(LocalInformer::start);
         thread.start();
@@ -102,7 +102,7 @@ public final class ConfigurationFollower implements AutoCloseable {
         List<ObjectNode> schemas = lookup.select(SCHEMAS, "", "", "");
         control.configure(FlowConfiguration.of(schemas, allLevels));
         configured.complete(null);
-        // Mandatory ones count as there even while somebody has deleted them.
+        // Mandatory levels count as present even if their objects were deleted.
         Set<String> levels = new HashSet<>(FlowConfiguration.MANDATORY);
         allLevels.forEach(level -> levels.add(FlowConfiguration.name(level)));
         boolean complete = true;
@@ -116,7 +116,7 @@ public final class ConfigurationFollower implements AutoCloseable {
     private void updateStatus(ObjectNode schema, Set<String> levels) {
         String level = schema.path("spec").path("priorityLevelConfiguration").path("name").asString("");
         ObjectNode wanted = condition(level, levels.contains(level));
-        // The list may be older than what was last written here.
+        // Confirm with a live read: the cached list may predate this server's last write.
         if (!isSaid(wanted, schema)
                 && !isSaid(wanted, lookup.current(SCHEMAS, "", FlowConfiguration.name(schema)))) {
             apply(FlowConfiguration.name(schema), wanted);

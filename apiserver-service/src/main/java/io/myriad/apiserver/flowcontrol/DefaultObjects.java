@@ -21,9 +21,9 @@ import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
- * Keeps the FlowSchemas and PriorityLevelConfigurations that every cluster has: makes them again when they are gone, and
- * resets their specs unless the annotation {@code apf.kubernetes.io/autoupdate-spec} forbids it. Those of earlier
- * versions are deleted.
+ * Maintains the mandatory and suggested FlowSchemas and PriorityLevelConfigurations: recreates deleted ones, and resets
+ * their specs unless the annotation {@code apf.kubernetes.io/autoupdate-spec} is false. Defaults of earlier versions
+ * are deleted.
  */
 public final class DefaultObjects implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DefaultObjects.class);
@@ -42,7 +42,7 @@ public final class DefaultObjects implements AutoCloseable {
         this.writer = writer;
     }
 
-    /** Begins, and goes on in the background. */
+    /** Starts the periodic reconciliation in the background. */
     public void start() {
         timer.scheduleWithFixedDelay(() -> Isolated.run(log, "restore default FlowSchemas", this::restore), 0,
                 INTERVAL_SECONDS, TimeUnit.SECONDS);
@@ -72,7 +72,7 @@ public final class DefaultObjects implements AutoCloseable {
         boolean updated = FlowConfiguration.MANDATORY.contains(name) || isUpdated(current);
         ObjectNode spec = (ObjectNode) wanted.path("spec");
         if (current.path("spec").path("exempt").isObject()) {
-            spec.set("exempt", current.path("spec").path("exempt")); // the user's, as the only part of a mandatory one
+            spec.set("exempt", current.path("spec").path("exempt")); // the only part of a mandatory object that users may change
         }
         boolean isMarked = (updated ? TRUE : FALSE).contains(annotation.asString(""));
         if (isMarked && (!updated || current.path("spec").equals(spec))) {
@@ -86,7 +86,7 @@ public final class DefaultObjects implements AutoCloseable {
         unless(StatusReason.CONFLICT, () -> writer.update(resource, "", current));
     }
 
-    /** Without a valid annotation, objects are updated that nobody has changed. */
+    /** Whether the spec is auto-updated. Without a valid annotation, it is if the object was never modified. */
     private static boolean isUpdated(ObjectNode object) {
         String annotation = object.path("metadata").path("annotations").path(AUTO_UPDATE).asString("");
         return TRUE.contains(annotation)
@@ -105,7 +105,7 @@ public final class DefaultObjects implements AutoCloseable {
         }
     }
 
-    /** Another API server may do the same at the same time. */
+    /** Runs a write and ignores one error reason, since another API server may make the same write concurrently. */
     private static void unless(StatusReason harmless, Runnable write) {
         try {
             write.run();

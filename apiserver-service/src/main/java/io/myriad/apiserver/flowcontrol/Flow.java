@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
 
-/** Where the requests of a flow schema go: a priority level. */
+/** A flow schema together with the priority level that its requests are assigned to. */
 public final class Flow {
     private static final String LEADER_ELECTION = "leader-election";
 
@@ -23,10 +23,10 @@ public final class Flow {
         this.salt = hash(salt, schema.name());
     }
 
-    /** What belongs to a priority level. */
+    /** The configuration and runtime state of a priority level. */
     record Level(PriorityLevelConfiguration configuration, PriorityLevel places, LevelSeats seats, RetryDelay delay) {}
 
-    /** The seats of a request, until they are given back. It may have to wait for them first. */
+    /** The seats that a request occupies or is queued for, until it is closed. */
     public final class Seats implements AutoCloseable {
         private final PriorityLevel.Ticket ticket;
         private final int count;
@@ -45,10 +45,10 @@ public final class Flow {
         }
 
         /**
-         * Waits until the request may be served.
+         * Waits until the request is dispatched.
          *
-         * @param patience for how long at most; zero if there is no room for it to wait
-         * @return false if it is rejected; it has no seats then
+         * @param patience the maximum wait; zero if the request cannot be allowed to wait
+         * @return false if the request is rejected, in which case it holds no seats
          */
         public boolean await(Duration patience) {
             if (!ticket.waits()) {
@@ -75,7 +75,7 @@ public final class Flow {
             metrics.executingSeats.addAndGet(count);
         }
 
-        /** Gives the seats back, once. */
+        /** Releases the seats. Idempotent. */
         @Override
         public void close() {
             long nanos = level.places.leave(ticket);
@@ -106,22 +106,22 @@ public final class Flow {
     }
 
     /**
-     * Whether even an overloaded server serves its requests. Those of leader elections are few, and a change of leaders would add
-     * to the load.
+     * Whether these requests are served even under overload: exempt requests, and leader election requests, which are
+     * few and whose failure would add load.
      */
     public boolean isVital() {
         return level.configuration.exempt() || level.configuration.name().equals(LEADER_ELECTION);
     }
 
-    /** The most seats that a single request should have, so that large ones do not stop all others. */
+    /** Returns the maximum seats for one request, so that expensive requests do not block all others. */
     public int widest() {
         return level.seats.widest();
     }
 
     /**
-     * Takes seats for a request, or a place in a queue for them.
+     * Occupies seats for a request, or enqueues it.
      *
-     * @param seats how many, as an estimate of its cost
+     * @param seats the work estimate in seats
      * @return null if the request is rejected
      */
     public @Nullable Seats take(Attributes request, int seats) {
@@ -133,12 +133,12 @@ public final class Flow {
         return new Seats(ticket, seats);
     }
 
-    /** After how many seconds a request that was rejected now may come again. */
+    /** Counts a rejection and returns its Retry-After value in seconds. */
     public int retrySeconds() {
         return level.delay.reject();
     }
 
-    /** Spreads flows over queues; the salt keeps clients from choosing names that meet others there. */
+    /** Hashes a flow distinguisher for shuffle sharding. The salt prevents clients from crafting collisions. */
     private static long hash(long salt, String text) {
         long hash = salt;
         for (int i = 0; i < text.length(); i++) {

@@ -24,11 +24,11 @@ import io.myriad.apiserver.isolation.Isolated;
 /**
  * All flow schemas and priority levels.
  *
- * @param schemas in the order in which they are tried; the last one takes all that is left
- * @param levels those that the schemas name, and others
+ * @param schemas the flow schemas in matching order; the last one is the catch-all
+ * @param levels the priority levels, including unreferenced ones
  */
 public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConfiguration> levels) {
-    /** Requests go there that match nothing else, or are always served: these exist even if somebody has deleted them. */
+    /** The names of the mandatory schemas and levels, which stay in effect even if their objects are deleted. */
     static final List<String> MANDATORY = List.of("exempt", "catch-all");
 
     private static final Logger log = LoggerFactory.getLogger(FlowConfiguration.class);
@@ -47,7 +47,7 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
         return new FlowConfiguration(allSchemas.subList(0, last + 1), allLevels);
     }
 
-    /** Leaves out objects that cannot be read, and adds the mandatory ones that are missing. */
+    /** Parses the objects, skipping malformed ones and adding missing mandatory ones. */
     private static <T> List<T> read(String resource, Collection<ObjectNode> objects, Function<ObjectNode, T> reader) {
         Map<String, T> read = new LinkedHashMap<>();
         for (ObjectNode object : objects) {
@@ -71,10 +71,10 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
     }
 
     /**
-     * Plain limits for reading and writing requests: those over the limit are rejected at once.
+     * Returns a configuration that acts as max-in-flight limits: requests over a limit are rejected immediately.
      *
-     * @param reading how many reading requests are served at the same time
-     * @param writing how many others
+     * @param reading the maximum number of read-only requests in flight
+     * @param writing the maximum number of mutating requests in flight
      */
     public static FlowConfiguration plain(int reading, int writing) {
         return new FlowConfiguration(

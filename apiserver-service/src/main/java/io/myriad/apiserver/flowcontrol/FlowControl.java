@@ -17,8 +17,8 @@ import io.myriad.apiserver.flowcontrol.Flow.Level;
 import io.myriad.apiserver.flowcontrol.PriorityLevelConfiguration.Queuing;
 
 /**
- * Assigns requests to priority levels, and divides the server's seats among these: a request occupies one or more
- * while it is served. Levels lend each other what they do not need. Thread-safe.
+ * Classifies requests into priority levels, and divides the server's concurrency limit among the levels in seats. A
+ * request occupies one or more seats while it executes. Levels lend unused seats to each other. Thread-safe.
  */
 public final class FlowControl {
     private record MetricsKey(String level, String schema) {}
@@ -32,11 +32,7 @@ public final class FlowControl {
     private volatile double fairFraction;
     private volatile List<Flow> flows = List.of();
 
-    /**
-     * Begins with a configuration.
-     *
-     * @param seats how many requests of one seat are served at the same time, without exempt ones
-     */
+    /** @param seats the server's concurrency limit in seats, not counting exempt requests */
     public FlowControl(int seats, FlowConfiguration configuration, LongSupplier nanoTime, RandomGenerator random,
             MeterRegistry registry) {
         this.seats = seats;
@@ -60,20 +56,20 @@ public final class FlowControl {
         return all.get(last);
     }
 
-    /** The priority levels as a table. */
+    /** Returns the debug table {@code dump_priority_levels}. */
     public String levelTable() {
         return tables().levels();
     }
 
-    /** The queues of all priority levels as a table. */
+    /** Returns the debug table {@code dump_queues}. */
     public String queueTable() {
         return tables().queues();
     }
 
     /**
-     * The requests that wait or are served as a table.
+     * Returns the debug table {@code dump_requests}, with the waiting and executing requests.
      *
-     * @param withDetails whether it says what they are about
+     * @param withDetails whether to include the request attributes
      */
     public String requestTable(Instant now, boolean withDetails) {
         return tables().requests(now, withDetails);
@@ -83,7 +79,7 @@ public final class FlowControl {
         return new FlowTables(levels.values());
     }
 
-    /** Changes the configuration. Requests that wait stay where they are. */
+    /** Applies a new configuration. Waiting requests remain queued. */
     public synchronized void configure(FlowConfiguration configuration) {
         Map<String, Level> old = levels;
         Map<String, Level> configured = new HashMap<>();
@@ -93,7 +89,7 @@ public final class FlowControl {
         }
         old.forEach((name, level) -> {
             if (!configured.containsKey(name)) {
-                level.seats().close(); // the level itself is kept by its last requests
+                level.seats().close(); // the level itself lives on until its remaining requests finish
             }
         });
         levels = configured;
@@ -128,7 +124,7 @@ public final class FlowControl {
         return level;
     }
 
-    /** Divides the seats by what each level has used since the last time. */
+    /** Recomputes each level's current concurrency limit from its seat demand in the last period. */
     public synchronized void divideSeats() {
         int all = 0;
         int min = 0;
@@ -151,7 +147,7 @@ public final class FlowControl {
         }
         int left = all - exempt;
         if (left <= kept) {
-            // Exempt requests need so much that levels do not even keep what they have just used.
+            // Exempt requests use so many seats that the levels get less than their recent demand.
             double part = kept == min ? 0 : Math.max(0, (double) (left - min) / (kept - min));
             fairFraction = 0;
             for (Level level : limited) {

@@ -72,7 +72,7 @@ final class FlowMetrics {
         return timer;
     }
 
-    /** Shows no numbers of a schema that is gone any more. */
+    /** Unregisters the metrics of a deleted flow schema. */
     void close() {
         meters.forEach(registry::remove);
     }

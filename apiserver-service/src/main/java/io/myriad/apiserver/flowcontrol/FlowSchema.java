@@ -10,13 +10,13 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
 
 /**
- * Which requests belong to a priority level, and how they are divided into flows.
+ * A FlowSchema: matches requests to a priority level and divides them into flows.
  *
- * @param uid empty for one that is not stored
- * @param precedence requests belong to the first schema that matches them, by precedence and name
+ * @param uid empty if the schema is not persisted
+ * @param precedence the {@code matchingPrecedence}; the first match by precedence and name wins
  * @param level the name of the priority level
- * @param flows what tells the flows of the schema apart
- * @param rules a request matches if one of them does
+ * @param flows the {@code distinguisherMethod}
+ * @param rules a request matches if any rule does
  */
 record FlowSchema(String name, String uid, int precedence, String level, Flows flows, List<Rule> rules) {
     /** The order in which schemas are tried. */
@@ -25,7 +25,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
 
     private static final String ALL = "*";
 
-    /** What tells flows apart. */
+    /** The flow distinguisher method. */
     enum Flows {
         /** All requests are one flow. */
         ONE,
@@ -35,7 +35,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         BY_NAMESPACE
     }
 
-    /** Who sends requests: one of the subjects; and what they are about. */
+    /** Matches a request if one of the subjects and one of the resource or non-resource rules match. */
     record Rule(List<Subject> subjects, List<ResourceRule> resources, List<PathRule> paths) {}
 
     /** How the name of a subject is compared. */
@@ -43,7 +43,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         USER, GROUP, SERVICE_ACCOUNTS_OF_NAMESPACE
     }
 
-    /** A user, a group, or the prefix that the users of a namespace's service accounts have. */
+    /** A user, a group, or the user name prefix of a namespace's service accounts. */
     record Subject(Kind kind, String name) {
         static Subject group(String name) {
             return new Subject(Kind.GROUP, name);
@@ -73,7 +73,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         }
     }
 
-    /** Requests about resources. */
+    /** A rule for resource requests. */
     record ResourceRule(List<String> verbs, List<String> groups, List<String> resources, boolean clusterScope,
             List<String> namespaces) {
         private boolean matches(Attributes request) {
@@ -91,13 +91,13 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         }
     }
 
-    /** Requests for other paths. */
+    /** A rule for non-resource requests. */
     record PathRule(List<String> verbs, List<String> paths) {
         private boolean matches(Attributes request) {
             return has(verbs, request.verb()) && paths.stream().anyMatch(path -> covers(path, request.path()));
         }
 
-        /** A path stands for itself and all below it, with or without a star at its end. */
+        /** Whether a rule matches a path. A rule also matches all subpaths, with or without a trailing {@code *}. */
         private static boolean covers(String rule, String path) {
             String root = rule.endsWith(ALL) ? rule.substring(0, rule.length() - 1) : rule;
             return rule.equals(ALL) || rule.equals(path) || path.startsWith(root.endsWith("/") ? root : root + "/");
@@ -172,7 +172,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         return rule.paths.stream().anyMatch(paths -> paths.matches(request));
     }
 
-    /** What the requests of a flow have in common. */
+    /** Returns the flow distinguisher of a request. */
     String flow(Attributes request) {
         return switch (flows) {
             case ONE -> "";

@@ -13,7 +13,10 @@ import io.myriad.apiserver.authorization.Authorizer.Attributes;
 import io.myriad.apiserver.flowcontrol.Flow.Level;
 import io.myriad.apiserver.flowcontrol.PriorityLevel.Snapshot;
 
-/** Shows priority levels, their queues and requests in the tables that kube-apiserver has for finding faults. */
+/**
+ * Renders priority levels, queues and requests as the tables of kube-apiserver's
+ * {@code /debug/api_priority_and_fairness}.
+ */
 final class FlowTables {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.nnnnnnnnn",
             Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -24,7 +27,7 @@ final class FlowTables {
     private static final List<String> DETAILS = List.of("UserName", "Verb", "APIPath", "Namespace", "Name",
             "APIVersion", "Resource", "SubResource");
 
-    /** What is known of a priority level. */
+    /** The snapshot of one priority level. */
     private record Row(String name, Snapshot level) {}
 
     private final List<Row> levels;
@@ -65,7 +68,7 @@ final class FlowTables {
         return table.toString();
     }
 
-    /** @param now the time at which the levels were looked at */
+    /** @param now the time at which the snapshots were taken */
     String requests(Instant now, boolean withDetails) {
         List<String> names = new ArrayList<>(REQUEST);
         names.addAll(withDetails ? DETAILS : List.of());
@@ -112,7 +115,7 @@ final class FlowTables {
         return TIME.format(time).replaceFirst("\\.?0*$", "") + "Z";
     }
 
-    /** Service as seats times seconds. */
+    /** Formats seat-nanoseconds as seat-seconds. */
     private static String seatSeconds(double nanos) {
         return String.format(Locale.ROOT, "%.8fss", nanos / 1e9);
     }

@@ -8,22 +8,22 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** How many seats a priority level has by its configuration, how many it has now, and what it could use. */
+/** The concurrency limits of a priority level: its configured bounds, its current limit, and its seat demand. */
 final class LevelSeats {
-    /** How slowly a past demand is forgotten: half of it in five minutes. */
+    /** The smoothing coefficient of the seat demand, which gives a half-life of five minutes. */
     private static final double SMOOTHING = 0.977;
-    /** The most that one request may have of a level with queues. */
+    /** The largest fraction of a queuing level's seats that one request may occupy. */
     private static final double WIDEST_SHARE = 0.15;
 
     /**
-     * The bounds of a level's seats.
+     * The bounds of a level's concurrency limit, in seats.
      *
      * @param nominal its share of the server's seats
-     * @param min what remains if it lends all it may
-     * @param max what it has if it borrows all it may
+     * @param min the limit after lending the maximum
+     * @param max the limit after borrowing the maximum
      */
     record Bounds(int nominal, int min, int max) {
-        /** @param shares those of all levels together */
+        /** @param shares the sum of the nominal concurrency shares of all levels */
         static Bounds of(PriorityLevelConfiguration level, int seats, long shares) {
             int nominal = shares == 0 ? 0 : (int) Math.ceilDiv((long) seats * level.shares(), shares);
             Integer borrowing = level.borrowingLimitPercent();
@@ -62,7 +62,7 @@ final class LevelSeats {
                 .register(registry));
     }
 
-    /** @param handSize how many queues a flow has, 0 for none */
+    /** @param handSize the number of queues per flow; 0 if the level does not queue */
     void configure(Bounds configured, int handSize) {
         bounds = configured;
         widest = handSize == 0
@@ -79,14 +79,16 @@ final class LevelSeats {
         return bounds;
     }
 
-    /** A period has ended, in which this was wanted. */
+    /** Records the seat demand of the period that just ended. */
     void wanted(SeatDemand.Period period) {
         double peak = period.average() + period.deviation();
         demand = period;
         smoothed = Math.max(peak, SMOOTHING * smoothed + (1 - SMOOTHING) * peak);
     }
 
-    /** What the level keeps even if others want its seats: what it has just used of its own. */
+    /**
+     * Returns the seats that the level does not lend: its recent peak demand, between its minimum and nominal limits.
+     */
     int kept() {
         return Math.max(bounds.min, Math.min(bounds.nominal, demand.highest()));
     }

@@ -16,43 +16,42 @@ import io.myriad.apiserver.authorization.Authorizer.Attributes;
 import io.myriad.apiserver.flowcontrol.PriorityLevelConfiguration.Queuing;
 
 /**
- * The seats of a priority level, and the queues of the requests that wait for them.
+ * The seats of a priority level and the queues of requests waiting for them (upstream's queue set).
  *
- * <p>Each flow has a hand of queues, so that a flow that fills its queues leaves most others some room (shuffle
- * sharding). Free seats go to the queue that is due first: the level has a virtual clock that shows how much service
- * a queue could have got by now, and each queue notes how much it has got (fair queuing). Requests under way count with
- * what they have taken by now and {@link #EXPECTED_NANOS} more.
+ * <p>Shuffle sharding deals each flow a hand of queues, so that a flow that fills its queues leaves room for most
+ * others. Fair queuing dispatches from the queue with the earliest virtual finish time: the level's virtual clock
+ * tracks the fair share of service per queue, and each queue tracks the service it has received. Executing requests are
+ * charged their elapsed time plus {@link #EXPECTED_NANOS}.
  *
- * <p>Thread-safe. Without waiting requests nothing here depends on the number of queues.
+ * <p>Thread-safe. While no request waits, the cost is independent of the number of queues.
  */
 final class PriorityLevel {
     private static final double EXPECTED_NANOS = 3e6;
     private static final FlowQueue[] NONE = {};
 
     /**
-     * What there is at a moment.
+     * A snapshot of the level, for debugging.
      *
-     * @param queues none if requests do not wait
-     * @param requests that wait or are served
-     * @param outcomes how many requests there were of each {@link Outcome}, in their order
+     * @param queues empty if the level does not queue
+     * @param requests the waiting and executing requests
+     * @param outcomes the request count per {@link Outcome}, by ordinal
      */
     record Snapshot(List<QueueState> queues, List<RequestState> requests, List<Long> outcomes) {}
 
-    /** What can become of a request. */
     enum Outcome {
         DISPATCHED, REJECTED, TIMED_OUT, CANCELLED
     }
 
     /**
-     * @param due on the level's clock, in seat nanoseconds
-     * @param waitingWork what the waiting requests are expected to take, in seat nanoseconds
+     * @param due the queue's next dispatch time on the virtual clock, in seat-nanoseconds
+     * @param waitingWork the estimated work of the waiting requests, in seat-nanoseconds
      */
     record QueueState(int waiting, int waitingSeats, int executing, int executingSeats, double due,
             double waitingWork) {}
 
     /**
-     * @param queue the index of its queue, or -1
-     * @param place among those that wait in the queue, or -1 if it is served
+     * @param queue the index of the request's queue, or -1
+     * @param place its position in the queue, or -1 if it is executing
      */
     record RequestState(FlowSchema schema, Attributes request, int queue, int place, int seats, long ageNanos,
             long servedNanos) {}
@@ -62,15 +61,18 @@ final class PriorityLevel {
         private int waitingSeats;
         private int executing;
         private int executingSeats;
-        /** The start of each executing request, times its seats; may overflow, as its difference to now does not. */
+        /**
+         * The sum of start time times seats over the executing requests. Overflow is harmless: only differences are
+         * used.
+         */
         private long starts;
-        /** On the virtual clock: when its next request is due, but for what executing ones have taken by now. */
+        /** The virtual time of the next dispatch, excluding the elapsed time of executing requests. */
         private double due;
 
         private boolean isIdle() { return executing == 0 && waiting.isEmpty(); }
     }
 
-    /** A request's place: it waits, or occupies seats. */
+    /** A request that is waiting or executing. */
     final class Ticket {
         private final long flow;
         private final int seats;
@@ -82,7 +84,7 @@ final class PriorityLevel {
         private @Nullable FlowQueue queue;
         private boolean seated;
         private long startNanos;
-        /** Its neighbours among those that are served. */
+        /** Links in the list of executing requests. */
         private @Nullable Ticket before;
         private @Nullable Ticket after;
 
@@ -94,12 +96,12 @@ final class PriorityLevel {
             this.turn = waits ? new CountDownLatch(1) : null;
         }
 
-        /** Whether it had to wait, or still does. */
+        /** Whether the request was enqueued rather than dispatched immediately. */
         boolean waits() {
             return turn != null;
         }
 
-        /** How long it waited before it was seated. */
+        /** Returns how long the request waited before it was dispatched. */
         long waitedNanos() {
             return startNanos - arrivalNanos;
         }
@@ -110,7 +112,7 @@ final class PriorityLevel {
             }
         }
 
-        /** Waits for the seats; afterwards the ticket is of no use if there were none for too long. */
+        /** Waits for the request to be dispatched. Returns false on timeout, which invalidates the ticket. */
         boolean await(long patienceNanos) {
             if (turn == null) {
                 return true;
@@ -154,14 +156,14 @@ final class PriorityLevel {
         this.nowNanos = nanoTime.getAsLong();
     }
 
-    /** Requests that wait keep their order within a flow when the number of queues changes. */
+    /** Applies a configuration. Waiting requests keep their order within a flow if the number of queues changes. */
     synchronized void configure(PriorityLevelConfiguration configuration) {
         advance();
         exempt = configuration.exempt();
         Queuing wanted = configuration.queuing();
         queuing = wanted != null;
         if (wanted == null) {
-            return; // what waits is still served
+            return; // keep the queues, so that waiting requests are still dispatched
         }
         lengthLimit = wanted.lengthLimit();
         if (wanted.queues() == queues.length && wanted.handSize() == hand.length) {
@@ -183,7 +185,7 @@ final class PriorityLevel {
         }
     }
 
-    /** Sets how many seats there are. */
+    /** Sets the current concurrency limit. */
     synchronized void limit(int seats) {
         advance();
         limit = seats;
@@ -191,11 +193,11 @@ final class PriorityLevel {
     }
 
     /**
-     * A request comes.
+     * Dispatches, enqueues or rejects a new request.
      *
-     * @param flow a number with random bits that its flow has to itself
-     * @param schema to which the request belongs
-     * @return null if it is rejected
+     * @param flow the hash of the request's flow
+     * @param schema the flow schema that matched
+     * @return null if the request is rejected
      */
     synchronized @Nullable Ticket enter(long flow, int seats, FlowSchema schema, Attributes request) {
         advance();
@@ -228,9 +230,9 @@ final class PriorityLevel {
     }
 
     /**
-     * A request has ended; the next ones get its seats.
+     * Releases the seats of a finished request and dispatches waiting ones.
      *
-     * @return how long it had them, or -1 if it has none
+     * @return its execution time in nanoseconds, or -1 if it holds no seats
      */
     synchronized long leave(Ticket ticket) {
         if (!ticket.seated) {
@@ -253,7 +255,7 @@ final class PriorityLevel {
         return nowNanos - ticket.startNanos;
     }
 
-    /** A request does not wait any longer. Answers false if it has got its seats already. */
+    /** Removes a request from its queue. Returns false if it has already been dispatched. */
     private synchronized boolean giveUp(Ticket ticket, Outcome why) {
         FlowQueue queue = ticket.queue;
         if (ticket.seated || queue == null) {
@@ -284,11 +286,11 @@ final class PriorityLevel {
     }
 
     private boolean hasRoom(int seats) {
-        // One that needs more than there are gets all of them.
+        // A request wider than the limit runs alone.
         return executing == 0 || seatsInUse + seats <= limit;
     }
 
-    /** Brings the virtual clock up to date; has to come before every change. */
+    /** Advances the virtual clock; must be called before every state change. */
     private void advance() {
         long now = nanoTime.getAsLong();
         long elapsed = now - nowNanos;
@@ -300,10 +302,10 @@ final class PriorityLevel {
         }
     }
 
-    /** The queue of a flow's hand in which the least work waits. */
+    /** Returns the queue with the least waiting work in the flow's hand. */
     private FlowQueue choose(long flow) {
         ShuffleSharding.deal(flow, queues.length, hand);
-        // Flows whose hands overlap do not all begin with the same queue.
+        // Rotate the starting position, so that flows with overlapping hands do not all prefer the same queue.
         dealt = (dealt + 1) % hand.length;
         FlowQueue best = queues[hand[dealt]];
         for (int i = 1; i < hand.length && best.waitingSeats > 0; i++) {
@@ -315,7 +317,7 @@ final class PriorityLevel {
 
     private void join(Ticket ticket, FlowQueue queue) {
         if (queue.isIdle()) {
-            // Nobody who waits already comes first for having got less than a fair share.
+            // A newly active queue starts no later than the first backlogged one, even if that lags the virtual clock.
             int first = waiting == 0 ? -1 : next();
             queue.due = first < 0 ? clock : Math.min(clock, due(queues[first]));
             busyQueues++;
@@ -358,7 +360,7 @@ final class PriorityLevel {
         }
     }
 
-    /** A queue cannot save up service from before its next request came. */
+    /** Prevents a queue from accumulating credit from before its next request arrived. */
     private void settle(FlowQueue queue) {
         Ticket next = queue.waiting.peek();
         if (next != null) {
@@ -378,7 +380,7 @@ final class PriorityLevel {
             FlowQueue queue = queues[index];
             Ticket ticket = queue.waiting.element();
             if (!hasRoom(ticket.seats)) {
-                return; // smaller requests must not keep it waiting for ever
+                return; // do not let narrower requests starve it
             }
             lastServed = index;
             queue.waiting.remove();
@@ -389,8 +391,8 @@ final class PriorityLevel {
     }
 
     /**
-     * The queue whose next request would end first if all were served at the same time, or -1 if all are empty; they take
-     * turns when equal.
+     * Returns the index of the queue with the earliest virtual finish time, or -1 if all are empty. Ties are broken
+     * round-robin.
      */
     private int next() {
         int best = -1;
@@ -409,13 +411,13 @@ final class PriorityLevel {
         return best;
     }
 
-    /** How many seats were wanted since the last call. */
+    /** Returns the seat demand since the last call. */
     synchronized SeatDemand.Period demand() {
         advance();
         return demand.next();
     }
 
-    /** All that is known now, for people who look for a fault. */
+    /** Returns a snapshot for the debug endpoints. */
     synchronized Snapshot snapshot() {
         advance();
         List<QueueState> states = new ArrayList<>();

@@ -4,26 +4,26 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How many seats a priority level has, and what happens when they are taken.
+ * A parsed PriorityLevelConfiguration.
  *
- * @param uid empty for one that is not stored
- * @param exempt whether its requests are always served
- * @param shares of the server's seats, in proportion to those of the other levels
- * @param lendablePercent the part of its seats that other levels may use meanwhile
- * @param borrowingLimitPercent how many seats it may use of others, as a part of its own; null for any number
- * @param queuing where requests wait, or null if they are rejected
+ * @param uid empty if it is not persisted
+ * @param exempt whether its requests are never queued or rejected
+ * @param shares the {@code nominalConcurrencyShares}
+ * @param lendablePercent the percentage of its seats that other levels may borrow
+ * @param borrowingLimitPercent the seats it may borrow, as a percentage of its own; null for no limit
+ * @param queuing the queuing configuration, or null if excess requests are rejected
  */
 record PriorityLevelConfiguration(String name, String uid, boolean exempt, int shares, int lendablePercent,
         @Nullable Integer borrowingLimitPercent, @Nullable Queuing queuing) {
-    /** Validation accepts ten million queues, which would fill the heap at every start. */
+    /** Caps the number of queues. Validation accepts ten million, which would exhaust the heap on every start. */
     static final int MAX_QUEUES = 4_096;
 
     /**
-     * Queues of waiting requests.
+     * The queuing configuration of a priority level.
      *
-     * @param queues how many there are
-     * @param handSize how many of them a flow uses
-     * @param lengthLimit how many requests wait in one
+     * @param queues the number of queues
+     * @param handSize the number of queues dealt to a flow
+     * @param lengthLimit the maximum number of waiting requests per queue
      */
     record Queuing(int queues, int handSize, int lengthLimit) {}
 

@@ -4,11 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * When rejected clients should come again: later while many are rejected, and sooner again when few are. Thread-safe.
+ * Computes the Retry-After delay, which grows while many requests are rejected and shrinks again when few are.
+ * Thread-safe.
  */
 final class RetryDelay {
     private static final int LONGEST_SECONDS = 32;
-    /** More rejections than this, per second of the delay, make it twice as long. */
+    /** The delay doubles when there are more rejections than this per second of the current delay. */
     private static final int MANY = 3;
 
     private final LongSupplier nanoTime;
@@ -21,7 +22,7 @@ final class RetryDelay {
         this.sinceNanos = nanoTime.getAsLong();
     }
 
-    /** Counts a rejected request, and tells after how many seconds it may come again. */
+    /** Counts a rejected request and returns its Retry-After value in seconds. */
     synchronized int reject() {
         long elapsed = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - sinceNanos);
         if (elapsed >= seconds) {

@@ -1,11 +1,11 @@
 package io.myriad.apiserver.flowcontrol;
 
-/** Watches how many seats a priority level could use over time. */
+/** Accumulates time-weighted statistics of a priority level's seat demand. */
 final class SeatDemand {
     /**
-     * The demand of a period, weighted by time.
+     * The time-weighted seat demand of a period.
      *
-     * @param highest the most seats at a time
+     * @param highest the high-water mark
      */
     record Period(double average, double deviation, int highest) {}
 

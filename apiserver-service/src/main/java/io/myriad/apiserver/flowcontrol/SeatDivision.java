@@ -2,13 +2,13 @@ package io.myriad.apiserver.flowcontrol;
 
 import java.util.List;
 
-/** Divides seats in proportion to what is wanted, within bounds. */
+/** Divides seats among priority levels in proportion to their targets, within their bounds. */
 final class SeatDivision {
     private static final int STEPS = 100;
-    /** Who wants nothing still gets something of what is left over. */
+    /** The minimum target, so that a level without demand still gets a share of the surplus. */
     private static final double LEAST_TARGET = 0.001;
 
-    /** What somebody wants, at least {@code lower}, and the bounds of what they get. */
+    /** A level's target number of seats, which is at least {@code lower}, and the bounds of its allocation. */
     record Claim(double lower, double upper, double target) {
         double seats(double fraction) {
             return Math.clamp(fraction * Math.max(target, LEAST_TARGET), lower, upper);
@@ -17,7 +17,9 @@ final class SeatDivision {
 
     private SeatDivision() {}
 
-    /** The part of its target that each claim gets, within its bounds, so that all seats are given away. */
+    /**
+     * Returns the fair fraction: the factor on all targets for which the bounded allocations add up to {@code seats}.
+     */
     static double fraction(int seats, List<Claim> claims) {
         double low = 0;
         double high = claims.stream().mapToDouble(claim -> claim.upper / Math.max(claim.target, LEAST_TARGET)).max()

@@ -1,14 +1,14 @@
 package io.myriad.apiserver.flowcontrol;
 
-/** Deals hands of queues. Two flows have all their queues in common only by a rare chance. */
+/** Deals each flow a hand of queues, so that two flows rarely share all of theirs. */
 final class ShuffleSharding {
     private ShuffleSharding() {}
 
     /**
-     * Fills a hand with different cards, in ascending order.
+     * Fills {@code hand} with distinct queue indexes in ascending order.
      *
-     * @param entropy a random number that always gives the same hand
-     * @param deck how many cards there are, from 0 on; at least as many as the hand has
+     * @param entropy the flow's hash; the same value always yields the same hand
+     * @param deck the number of queues; at least the hand size
      */
     static void deal(long entropy, int deck, int[] hand) {
         long left = entropy;
@@ -16,7 +16,7 @@ final class ShuffleSharding {
             int cards = deck - dealt;
             int card = (int) Long.remainderUnsigned(left, cards);
             left = Long.divideUnsigned(left, cards);
-            // The card is counted among those that are left: each one dealt before it moves it on.
+            // The card is an index among those not dealt yet: skip over the ones already in the hand.
             int place = 0;
             while (place < dealt && hand[place] <= card) {
                 card++;

@@ -17,7 +17,7 @@ final class TextTable {
         rows.add(row);
     }
 
-    /** The last column has neither a comma nor blanks after it. */
+    /** Formats the table, without a comma or padding after the last column. */
     @Override
     public String toString() {
         int last = rows.getFirst().size() - 1;

@@ -1,7 +1,7 @@
 /**
- * API priority and fairness: which requests are served now, which wait, and which are rejected. {@link
- * io.myriad.apiserver.flowcontrol.FlowControl} assigns each request to a priority level, whose seats it shares fairly
- * with the others there. Knows nothing of HTTP.
+ * API Priority and Fairness: decides which requests execute, wait or are rejected.
+ * {@link io.myriad.apiserver.flowcontrol.FlowControl} assigns each request to a priority level, whose seats are shared
+ * fairly among its flows. Independent of HTTP.
  */
 @NullMarked
 package io.myriad.apiserver.flowcontrol;

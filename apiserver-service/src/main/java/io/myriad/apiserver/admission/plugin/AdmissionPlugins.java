@@ -53,10 +53,10 @@ public final class AdmissionPlugins {
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
 
     /**
-     * Where the objects of a resource are, and how they are read and written.
+     * The storage of a resource, with its decoder and encoder.
      *
-     * @param encoder the bytes to store, without a resource version
-     * @param manifests makes an object of a file's: by type, with defaults, and valid
+     * @param encoder encodes an object for storage, without a resource version
+     * @param manifests decodes, defaults and validates an object from a static manifest
      */
     public record Source(ObjectStorage storage, Function<CachedObject, ObjectNode> decoder,
             Function<ObjectNode, byte[]> encoder, UnaryOperator<ObjectNode> manifests) {}
@@ -75,19 +75,19 @@ public final class AdmissionPlugins {
     }
 
     /**
-     * Makes the chain; it follows nothing before it is started.
+     * Creates the admission chain. Its informers do not run until it is started.
      *
-     * @param choice which plugins run
-     * @param lookup finds what plugins look at
-     * @param sources gives the source of a resource
-     * @param objects what webhooks know of the kinds
-     * @param random for name suffixes
-     * @param rbac the RBAC policy, or null when that mode is off
-     * @param authorizer decides about {@code escalate}, {@code bind}, {@code approve} and {@code sign}
+     * @param choice the enabled plugins
+     * @param lookup reads other objects for the plugins
+     * @param sources returns the storage of a resource
+     * @param objects converts and defaults objects for webhooks and policies
+     * @param random the source of name suffixes
+     * @param rbac the RBAC authorizer, or null if RBAC is disabled
+     * @param authorizer authorizes the verbs {@code escalate}, {@code bind}, {@code approve} and {@code sign}
      * @param client calls webhooks
-     * @param registry for metrics
-     * @throws IllegalArgumentException when {@code choice} names no plugin
-     * @throws UncheckedIOException when the manifests that it names cannot be used
+     * @param registry the registry for admission metrics
+     * @throws IllegalArgumentException if {@code choice} names an unknown plugin
+     * @throws UncheckedIOException if the static manifests cannot be loaded
      */
     public static AdmissionChain chain(PluginChoice choice, ObjectLookup lookup,
             Function<GroupVersionResource, Source> sources, AdmittedObjects objects, RandomGenerator random,
@@ -154,7 +154,7 @@ public final class AdmissionPlugins {
                 lookup, objects, authorizer);
     }
 
-    /** The objects of these kinds in the files of a plugin. */
+    /** Returns the objects of these kinds from a plugin's static manifests. */
     private Supplier<Map<String, List<ObjectNode>>> manifests(String plugin, String... kinds) {
         Path directory = manifests.get(plugin);
         if (directory == null) {

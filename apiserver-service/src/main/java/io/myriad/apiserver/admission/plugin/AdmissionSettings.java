@@ -15,12 +15,12 @@ import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ConfigNode;
 
 /**
- * The settings of plugins in {@code --admission-control-config-file}, an {@code AdmissionConfiguration}. As in
- * kube-apiserver, the first entry for a plugin counts, and entries for other plugins than those below are not read.
+ * The plugin settings of the {@code AdmissionConfiguration} in {@code --admission-control-config-file}. As in
+ * kube-apiserver, the first entry for a plugin wins. Entries for other plugins are ignored.
  *
- * @param podSecurity of PodSecurity
- * @param limited of ResourceQuota
- * @param manifests directories with webhooks or policies, by the plugin that has to follow them
+ * @param podSecurity the configuration of PodSecurity
+ * @param limited the configuration of ResourceQuota
+ * @param manifests the static manifest directories, by plugin name
  */
 public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited,
         Map<String, Path> manifests) {
@@ -37,9 +37,9 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
     private static final Set<String> POLICIES = Set.of("MutatingAdmissionPolicy", "ValidatingAdmissionPolicy");
 
     /**
-     * Reads a file, and those that it names.
+     * Reads the configuration file and the files it refers to.
      *
-     * @throws IOException when one cannot be read or is invalid; the message names the file and the field
+     * @throws IOException if one is unreadable or invalid; the message names the file and the field
      */
     public static AdmissionSettings read(Path file) throws IOException {
         return ConfigFile.read(file, document -> of(document, file));
@@ -48,7 +48,7 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
     /**
      * Decodes and validates a document.
      *
-     * @param file the document's file, which the paths in it are relative to
+     * @param file the document's file, against which relative paths are resolved
      */
     public static AdmissionSettings of(ConfigNode document, Path file) throws IOException {
         Map<String, ConfigNode.Fields> plugins = new HashMap<>();

@@ -20,7 +20,7 @@ import io.myriad.apiserver.admission.AdmissionPlugin;
 final class AlwaysPullImages implements AdmissionPlugin {
     private static final String ALWAYS = "Always";
 
-    /** A place where a pod names an image, and how it is pulled. */
+    /** An image reference in a pod, with the field that holds its pull policy. */
     private record Image(String path, ObjectNode holder, String policyField) {
         String policy() {
             return holder.path(policyField).stringValue("");
@@ -50,7 +50,7 @@ final class AlwaysPullImages implements AdmissionPlugin {
         }
     }
 
-    /** The images of a pod that is written, none when the write brings no new one. */
+    /** Returns the image references of the pod; empty if the request adds no new image. */
     private static List<Image> images(Attributes attributes) {
         ObjectNode pod = attributes.object();
         if (pod == null || !Pods.isPod(attributes)

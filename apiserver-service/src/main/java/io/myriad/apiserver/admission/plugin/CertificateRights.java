@@ -74,7 +74,7 @@ final class CertificateRights implements AdmissionPlugin {
         return one.isEmpty() && other.isEmpty() || one.equals(other);
     }
 
-    /** Whether a user may do something with a signer: with this one, or with all of its domain. */
+    /** Whether the user is authorized for a verb on this signer name or on its domain wildcard. */
     static boolean allowed(Authorizer authorizer, Attributes attributes, String verb, String signer) {
         return Stream.of(signer, signer.replaceFirst("/.*", "/*")).anyMatch(name -> authorizer.authorize(
                 new Authorizer.Attributes(attributes.user(), verb, "", GROUP, "*", "signers", "", name, "", ""))

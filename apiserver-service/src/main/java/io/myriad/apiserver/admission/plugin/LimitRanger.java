@@ -27,7 +27,6 @@ final class LimitRanger implements AdmissionPlugin {
 
     private final IndexedInformer<ObjectNode> ranges;
 
-    /** @param ranges the limit ranges */
     LimitRanger(IndexedInformer<ObjectNode> ranges) {
         this.ranges = ranges;
     }
@@ -96,7 +95,7 @@ final class LimitRanger implements AdmissionPlugin {
         }
         String resource = attributes.resource().resource();
         boolean create = attributes.operation() == Operation.CREATE;
-        // Nothing of a pod that counts here changes in an update, but for a resize.
+        // An update cannot change the resources of a pod, except through the resize subresource.
         boolean pod = resource.equals("pods") && (create && attributes.subresource().isEmpty()
                 || attributes.subresource().equals("resize"));
         boolean claim = resource.equals("persistentvolumeclaims") && attributes.subresource().isEmpty();
@@ -148,7 +147,7 @@ final class LimitRanger implements AdmissionPlugin {
         return result;
     }
 
-    /** One limit of a range, against what something asks for. */
+    /** Checks requests and limits against one LimitRange item. */
     private record Bounds(String type, JsonNode limit, List<String> problems) {
         void check(Map<String, Quantity> requests, Map<String, Quantity> limits) {
             amounts(limit.path("min")).forEach((name, min) -> atLeast(name, min, requests.get(name),

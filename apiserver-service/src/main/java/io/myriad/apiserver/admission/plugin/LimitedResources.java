@@ -28,11 +28,11 @@ record LimitedResources(List<Limit> limits) {
             "resourcequota.admission.k8s.io/v1alpha1 ResourceQuotaConfiguration");
 
     /**
-     * One entry.
+     * One limited resource.
      *
-     * @param resource the plural, and behind a dot the group if it has a name
-     * @param names parts of the names of what is limited, such as {@code requests.storage}
-     * @param scopes what objects are limited, as quotas' scope selectors have it
+     * @param resource the group resource, such as {@code deployments.apps}
+     * @param names {@code matchContains}: substrings of the limited usage names, such as {@code requests.storage}
+     * @param scopes {@code matchScopes}: the scope selector requirements of the limited objects
      */
     record Limit(String resource, List<String> names, List<JsonNode> scopes) {}
 
@@ -57,10 +57,10 @@ record LimitedResources(List<Limit> limits) {
     }
 
     /**
-     * Why an object may not be made, or nothing when it may.
+     * Returns a message if the object consumes a limited resource that no quota covers; otherwise empty.
      *
-     * @param usage what it uses, by name
-     * @param quotas those that count it
+     * @param usage the object's usage by resource name
+     * @param quotas the quotas that match the object
      */
     String missing(String resource, ObjectNode object, Map<String, Quantity> usage, List<ObjectNode> quotas) {
         Set<String> uncounted = new TreeSet<>();

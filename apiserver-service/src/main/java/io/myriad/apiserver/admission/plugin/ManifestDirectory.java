@@ -21,21 +21,21 @@ import io.myriad.files.TextFile;
 
 /** Reads the webhooks or policies that {@code staticManifestsDir} of a plugin's configuration names. */
 final class ManifestDirectory {
-    /** Names in the API cannot end so. */
+    /** The name suffix reserved for static manifests, which API objects cannot use. */
     private static final String SUFFIX = ".static.k8s.io";
     private static final Set<String> EXTENSIONS = Set.of("yaml", "yml", "json");
 
     private final Path directory;
     private final Map<String, UnaryOperator<ObjectNode>> kinds;
 
-    /** @param kinds the kinds that belong there, and what gives their objects defaults and validates them */
+    /** @param kinds the allowed kinds, each with the function that defaults and validates its objects */
     ManifestDirectory(Path directory, Map<String, UnaryOperator<ObjectNode>> kinds) {
         this.directory = directory;
         this.kinds = kinds;
     }
 
     /**
-     * Refuses what cannot be the directory.
+     * Validates the path of a manifest directory.
      *
      * @throws IllegalArgumentException with the reason
      */
@@ -54,9 +54,9 @@ final class ManifestDirectory {
     }
 
     /**
-     * Reads all files.
+     * Reads all manifests in the directory.
      *
-     * @throws IOException when one cannot be read or used; the message names it
+     * @throws IOException if a file is unreadable or invalid; the message names it
      */
     List<ObjectNode> read() throws IOException {
         List<Path> files;
@@ -95,7 +95,7 @@ final class ManifestDirectory {
         return object.path("metadata").path("name").asString("");
     }
 
-    /** The policy that a binding names; empty for others. */
+    /** Returns the policy name of a binding; empty for other kinds. */
     private static String policy(JsonNode object) {
         return object.path("spec").path("policyName").asString("");
     }
@@ -135,7 +135,7 @@ final class ManifestDirectory {
         }
     }
 
-    /** Nothing of the API may be needed to decide. */
+    /** Rejects references to API objects: static manifests must work without the API. */
     private static void checkReferences(ObjectNode object) {
         JsonNode spec = object.path("spec");
         for (String field : new String[]{"paramKind", "paramRef"}) {

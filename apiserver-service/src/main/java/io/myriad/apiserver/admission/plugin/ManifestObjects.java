@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a plugin makes of the manifests of a kind, once for each time that the files are read. */
+/** Caches the parsed static manifests of one kind until the files are reloaded. */
 final class ManifestObjects<T> implements Supplier<List<T>> {
     private record Made<T>(Map<String, List<ObjectNode>> from, List<T> objects) {}
 
@@ -16,7 +16,7 @@ final class ManifestObjects<T> implements Supplier<List<T>> {
     private final Function<ObjectNode, T> reader;
     private volatile Made<T> latest = new Made<>(Map.of(), List.of());
 
-    /** @param manifests all manifests by kind; another map after each change */
+    /** @param manifests supplies all manifests by kind; a new map instance after each reload */
     ManifestObjects(Supplier<Map<String, List<ObjectNode>>> manifests, String kind, Function<ObjectNode, T> reader) {
         this.manifests = manifests;
         this.kind = kind;

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class MountableSecrets {
     private static final String ENFORCED = "kubernetes.io/enforce-mountable-secrets";
-    /** What Go takes for true. */
+    /** The strings that Go's {@code strconv.ParseBool} accepts as true. */
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
     private final String account;
@@ -30,12 +30,12 @@ final class MountableSecrets {
         return names;
     }
 
-    /** Why a new pod may not use what it refers to; empty when it may. */
+    /** Returns an error message if a new pod references a secret that its service account does not list; else empty. */
     static String refusal(JsonNode account, JsonNode spec) {
         return enforced(account) ? new MountableSecrets(account).ofPod(spec) : "";
     }
 
-    /** As {@link #refusal} for the ephemeral containers that a pod gets later. */
+    /** Like {@link #refusal}, for ephemeral containers added to an existing pod. */
     static String refusalOfEphemeral(JsonNode account, JsonNode spec) {
         return enforced(account)
                 ? new MountableSecrets(account).ofContainers(spec.path("ephemeralContainers"), "ephemeral container")

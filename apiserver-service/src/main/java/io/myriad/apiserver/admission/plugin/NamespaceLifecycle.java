@@ -20,7 +20,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 final class NamespaceLifecycle implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
-    /** Reviews about one's own access are answered without a namespace, as upstream does. */
+    /** Access reviews are allowed even if the namespace does not exist, as upstream. */
     private static final Set<String> WITHOUT_NAMESPACE = Set.of("localsubjectaccessreviews");
 
     private final ObjectLookup lookup;
@@ -66,7 +66,7 @@ final class NamespaceLifecycle implements AdmissionPlugin {
 
     private @Nullable ObjectNode namespace(String name) {
         ObjectNode cached = lookup.cached(NAMESPACES, "", name);
-        // The cache may not have heard of a namespace that was made a moment ago.
+        // Fall back to a live lookup: the namespace may be too new for the cache.
         return cached != null ? cached : lookup.current(NAMESPACES, "", name);
     }
 

@@ -38,7 +38,7 @@ final class NodeCredentials {
             "csidrivers");
     private static final Set<String> NODE_SIGNERS = Set.of("kubernetes.io/kubelet-serving",
             "kubernetes.io/kube-apiserver-client-kubelet");
-    /** The CSI drivers that have taken over from volumes once built in. */
+    /** The CSI drivers that in-tree volume plugins were migrated to. */
     private static final Map<String, String> MIGRATED = Map.of("awsElasticBlockStore", "ebs.csi.aws.com",
             "azureDisk", "disk.csi.azure.com", "azureFile", "file.csi.azure.com", "cinder", "cinder.csi.openstack.org",
             "gcePersistentDisk", "pd.csi.storage.gke.io", "portworxVolume", "pxd.portworx.com", "vsphereVolume",
@@ -56,7 +56,7 @@ final class NodeCredentials {
         return object.path("metadata").path("uid").stringValue("");
     }
 
-    /** A token is for a pod that runs on the node, and for an audience that the pod talks to. */
+    /** Requires that a token is bound to a pod on this node and has an audience that the pod references. */
     void token(AdmissionPlugin.Attributes attributes, String node) {
         if (!attributes.subresource().equals("token") || attributes.operation() != AdmissionPlugin.Operation.CREATE) {
             return;
@@ -92,7 +92,7 @@ final class NodeCredentials {
         }
     }
 
-    /** Whether a volume of the pod, or the driver of one, wants tokens for an audience. */
+    /** Whether a projected volume of the pod, or the CSI driver of one of its volumes, requests this audience. */
     private boolean mounts(ObjectNode pod, String namespace, String audience) {
         for (JsonNode volume : pod.path("spec").path("volumes")) {
             for (JsonNode source : volume.path("projected").path("sources")) {
@@ -130,7 +130,7 @@ final class NodeCredentials {
                 .map(builtIn -> MIGRATED.getOrDefault(builtIn, "")).orElse(csi);
     }
 
-    /** A node's own certificates are in its own name. */
+    /** Requires that a node's CertificateSigningRequest has the node's own identity as its common name. */
     void ofNode(AdmissionPlugin.Attributes attributes, String node) {
         if (attributes.operation() != AdmissionPlugin.Operation.CREATE) {
             return;
@@ -145,7 +145,7 @@ final class NodeCredentials {
         }
     }
 
-    /** The common name that a request asks for, or null when it can't be read. */
+    /** Returns the common name in a PEM certificate request, or null if it cannot be parsed. */
     private static @Nullable String commonName(String base64) {
         try (PEMParser parser = new PEMParser(
                 new StringReader(new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1)))) {
@@ -166,7 +166,7 @@ final class NodeCredentials {
         }
     }
 
-    /** A pod's certificate is for a pod that runs on the node, as its account, from a signer that it mounts. */
+    /** Requires that a PodCertificateRequest is for a pod on this node, its service account, and a signer it mounts. */
     void ofPod(AdmissionPlugin.Attributes attributes, String node) {
         if (attributes.operation() != AdmissionPlugin.Operation.CREATE || !attributes.subresource().isEmpty()) {
             throw NodeRestriction.refused(attributes, "nodes can only create PodCertificateRequests");
@@ -197,7 +197,7 @@ final class NodeCredentials {
         boolean mounted = pod.path("spec").path("volumes").valueStream()
                 .flatMap(volume -> volume.path("projected").path("sources").valueStream())
                 .anyMatch(source -> source.path("podCertificate").path("signerName").stringValue("").equals(signer));
-        // Resources in roles have no slashes.
+        // RBAC resource names cannot contain slashes.
         if (!mounted && !allowed(attributes, "request-serviceaccounts-podcertificate-signer",
                 signer.replace('/', ':'), account)) {
             throw NodeRestriction.refused(attributes,
@@ -205,7 +205,7 @@ final class NodeCredentials {
         }
     }
 
-    /** Refuses another object of the same name; the node may just have heard of it before this server has. */
+    /** Fails on a UID mismatch with an internal error, because the node may be ahead of this server's cache. */
     private static void requireUid(JsonNode spec, String field, ObjectNode object) {
         if (!spec.path(field).stringValue("").equals(uid(object))) {
             throw new StatusException(Status.internal("PodCertificateRequest names " + field + " \""

@@ -36,17 +36,17 @@ final class NodeRestriction implements AdmissionPlugin {
             "node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type", "beta.kubernetes.io/os",
             "beta.kubernetes.io/arch", "node.kubernetes.io/windows-build");
     private static final List<String> KUBELET_LABEL_DOMAINS = List.of("kubelet.kubernetes.io", "node.kubernetes.io");
-    /** What the status of a pod says about its devices, which the scheduler and controllers decide. */
+    /** The resource claim fields of the pod status, which the scheduler and controllers own. */
     private static final List<String> CLAIM_STATUSES = List.of("resourceClaimStatuses", "extendedResourceClaimStatus",
             "nodeAllocatableResourceClaimStatuses");
-    /** What a node may write into the status of a claim, whose volume it resizes. */
+    /** The fields of a PersistentVolumeClaim's status that a node may update during volume expansion. */
     private static final List<String> VOLUME_STATUS = List.of("capacity", "conditions", "allocatedResources",
             "allocatedResourceStatuses");
 
     private final ObjectLookup lookup;
     private final NodeCredentials credentials;
 
-    /** @param authorizer decides whether a node may ask for what its pods do not mount */
+    /** @param authorizer authorizes token audiences and signers that the node's pods do not reference */
     NodeRestriction(ObjectLookup lookup, Authorizer authorizer) {
         this.lookup = lookup;
         this.credentials = new NodeCredentials(lookup, authorizer);
@@ -193,7 +193,7 @@ final class NodeRestriction implements AdmissionPlugin {
                 copy.remove("status");
             }
         }
-        // Both are the server's: a node may leave the version away, and every write changes who manages what.
+        // Ignore both: a node may omit the resource version, and every write changes the managed fields.
         if (copy.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove(List.of("resourceVersion", "managedFields"));
         }
@@ -230,7 +230,7 @@ final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    /** The labels that were added, changed or taken away, and are not for nodes to write. */
+    /** Returns the added, changed or removed labels that kubelets are not allowed to modify. */
     private static Set<String> forbiddenLabels(JsonNode labels, @Nullable JsonNode old) {
         Set<String> keys = new HashSet<>(labels.propertyNames());
         if (old != null) {
@@ -270,7 +270,7 @@ final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    /** Which slices a node may change, the authorizer knows by their names; their node never changes. */
+    /** Checks only creates and deletes: the node authorizer checks updates, and a slice's node name is immutable. */
     private static void slice(Attributes attributes, String node) {
         ObjectNode slice = switch (attributes.operation()) {
             case CREATE -> attributes.object();
@@ -283,7 +283,7 @@ final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    /** The name of the object that is written; a new one may be known by what was sent alone. */
+    /** Returns the object's name from the request attributes or, on a create, from the object itself. */
     private static String written(Attributes attributes) {
         return attributes.name().isEmpty()
                 ? object(attributes).path("metadata").path("name").stringValue("")
@@ -294,7 +294,7 @@ final class NodeRestriction implements AdmissionPlugin {
         return object.path("spec").path("nodeName").stringValue("");
     }
 
-    /** Whether two lists or maps hold the same; absent and empty are the same. */
+    /** Whether two lists or maps are equal, treating absent as empty. */
     private static boolean same(JsonNode one, JsonNode other) {
         return one.isEmpty() && other.isEmpty() || one.equals(other);
     }

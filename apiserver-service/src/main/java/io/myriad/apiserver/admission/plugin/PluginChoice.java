@@ -7,40 +7,40 @@ import java.util.Set;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /**
- * Which plugins run: upstream's default ones and NodeRestriction, which no cluster with nodes should be without, unless they
- * are switched off; of the others those that are switched on.
+ * The enabled admission plugins: upstream's defaults and NodeRestriction unless they are disabled, and those that are
+ * explicitly enabled. NodeRestriction is on by default because every cluster with nodes needs it.
  *
  * @param enabled {@code --enable-admission-plugins}
  * @param disabled {@code --disable-admission-plugins}
- * @param pods what plugins have to know of pods
- * @param settings what else plugins are told
+ * @param pods the flags that concern pods
+ * @param settings the admission configuration file
  */
 public record PluginChoice(Collection<String> enabled, Collection<String> disabled, PodSettings pods,
         AdmissionSettings settings) {
     /**
-     * What flags say of pods.
+     * The admission flags that concern pods.
      *
      * @param privileged whether containers may be privileged
-     * @param notReadySeconds how long a pod stays on a node that is not ready, unless it says so itself
-     * @param unreachableSeconds how long it stays on one that is out of reach
+     * @param notReadySeconds the default {@code tolerationSeconds} for the not-ready taint
+     * @param unreachableSeconds the default {@code tolerationSeconds} for the unreachable taint
      */
     public record PodSettings(boolean privileged, long notReadySeconds, long unreachableSeconds) {}
 
     private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs");
-    /** Plugins of upstream that are not there. */
+    /** Upstream plugin names for which this server has no plugin. */
     static final Set<String> ELSEWHERE = Set.of("AlwaysDeny", "EventRateLimit", "ExtendedResourceToleration",
             "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology",
             "NamespaceAutoProvision", "NamespaceExists", "NodeDeclaredFeatureValidator",
             "OwnerReferencesPermissionEnforcement", "PodGroupProtection", "PodNodeSelector",
             "PodTolerationRestriction");
-    /** Does nothing, by definition. */
+    /** Accepted as a plugin name, but a no-op. */
     private static final String ALWAYS_ADMIT = "AlwaysAdmit";
 
     /**
-     * Refuses what cannot be done.
+     * Validates the enabled and disabled plugin names.
      *
-     * @param names the plugins that there are
-     * @throws IllegalArgumentException with one line that names flag and plugin
+     * @param names the implemented plugins
+     * @throws IllegalArgumentException with a one-line message that names the flag and the plugin
      */
     void check(List<String> names) {
         for (String name : enabled) {

@@ -32,11 +32,11 @@ final class PodSecurity implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final GroupVersionKind NAMESPACE = new GroupVersionKind("", "v1", "Namespace");
-    /** Of how many pods a stricter namespace says that they would be refused now. */
+    /** The maximum number of existing pods that are checked when a namespace's enforce level is tightened. */
     private static final int MAX_PODS = 3000;
     private static final Set<String> WORKLOADS = Set.of("deployments.apps", "replicasets.apps", "statefulsets.apps",
             "daemonsets.apps", "jobs.batch", "cronjobs.batch", "replicationcontrollers", "podtemplates");
-    /** What changes a pod's containers. */
+    /** The pod subresources that can change containers; the empty string is the pod itself. */
     private static final Set<String> POD_WRITES = Set.of("", "ephemeralcontainers", "resize");
 
     private final IndexedInformer<PodSecurityPolicy> namespaces;
@@ -44,9 +44,9 @@ final class PodSecurity implements AdmissionPlugin {
     private final PodSecuritySettings settings;
 
     /**
-     * @param namespaces what the labels of each namespace say, under its name
-     * @param lookup for namespaces that are younger than what is known
-     * @param settings what counts where a namespace says nothing, and for whom nothing counts
+     * @param namespaces the policy from each namespace's labels, indexed by namespace name
+     * @param lookup reads namespaces that the informer has not seen yet
+     * @param settings the default policy and the exemptions
      */
     PodSecurity(IndexedInformer<PodSecurityPolicy> namespaces, ObjectLookup lookup, PodSecuritySettings settings) {
         this.namespaces = namespaces;
@@ -102,7 +102,7 @@ final class PodSecurity implements AdmissionPlugin {
         return why != null;
     }
 
-    /** Updates of pods that change nothing that is checked stay possible in a namespace that has become stricter. */
+    /** Whether a pod write is significant for the checks. Other updates stay allowed after a policy is tightened. */
     private static boolean matters(ObjectNode pod, @Nullable ObjectNode old) {
         if (old == null) {
             return true;
@@ -121,7 +121,9 @@ final class PodSecurity implements AdmissionPlugin {
                 .toList();
     }
 
-    /** @param enforces whether violations are refused, rather than only told */
+    /**
+     * @param enforces whether violations reject the request, rather than only causing warnings and audit annotations
+     */
     private void evaluate(Attributes attributes, PodSecurityPolicy policy, JsonNode metadata, JsonNode spec,
             boolean enforces) {
         if (settings.exempts(spec)) {
@@ -182,7 +184,7 @@ final class PodSecurity implements AdmissionPlugin {
         ObjectNode old = attributes.oldObject();
         JsonNode before = old == null ? labels.path("none") : old.path("metadata").path("labels");
         List<FieldError> problems = PodSecurityPolicy.problems(labels);
-        // Labels that were wrong before may stay, so that other changes remain possible.
+        // Allow unchanged invalid labels, so that other updates remain possible.
         if (!problems.isEmpty() && !PodSecurityPolicy.problems(before).equals(problems)) {
             throw new StatusException(Status.invalid(NAMESPACE, attributes.name(), problems));
         }
@@ -197,7 +199,9 @@ final class PodSecurity implements AdmissionPlugin {
         }
     }
 
-    /** Says which pods would be refused now: a line for all that fail the same checks, with the name of the first. */
+    /**
+     * Warns about existing pods that violate the new level: one warning per set of failed checks, naming the first pod.
+     */
     private void existing(Attributes attributes, Standard enforced) {
         List<ObjectNode> pods = ordered(lookup.select(PODS, attributes.name(), "", ""));
         Map<String, TreeSet<String>> names = new TreeMap<>();
@@ -224,7 +228,7 @@ final class PodSecurity implements AdmissionPlugin {
         } + ": " + entry.getKey()).sorted().forEach(attributes.warnings());
     }
 
-    /** One pod of each controller first: the others are most likely the same. */
+    /** Moves one pod of each controller to the front, since its other pods most likely have the same spec. */
     private List<ObjectNode> ordered(List<ObjectNode> pods) {
         List<ObjectNode> first = new ArrayList<>();
         List<ObjectNode> further = new ArrayList<>();

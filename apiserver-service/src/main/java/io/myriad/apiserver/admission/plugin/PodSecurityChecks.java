@@ -12,14 +12,14 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The checks of the pod security standards, each of which says why a pod fails it. Pure; safe for any thread. See <a
- * href="https://kubernetes.io/docs/concepts/security/pod-security-standards/">the standards</a>; a namespace may keep to
- * those of an older minor version of Kubernetes. Order and texts are the real plugin's.
+ * The checks of the <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/">Pod Security
+ * Standards</a>, for any minor version of Kubernetes that a namespace pins. Their order and messages match the upstream
+ * plugin. Pure and thread-safe.
  */
 final class PodSecurityChecks {
     private static final Set<String> CAPABILITIES = Set.of("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID",
             "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT");
-    /** The sysctls that are safe, and since which minor version they count as such. */
+    /** The safe sysctls, with the minor version in which each became allowed. */
     private static final Map<String, Integer> SYSCTLS = Map.ofEntries(Map.entry("kernel.shm_rmid_forced", 0),
             Map.entry("net.ipv4.ip_local_port_range", 0), Map.entry("net.ipv4.ip_unprivileged_port_start", 0),
             Map.entry("net.ipv4.tcp_syncookies", 0), Map.entry("net.ipv4.ping_group_range", 0),
@@ -35,7 +35,7 @@ final class PodSecurityChecks {
     private static final String SECCOMP = "seccomp.security.alpha.kubernetes.io/pod";
     private static final String CONTAINER_SECCOMP = "container.seccomp.security.alpha.kubernetes.io/";
     private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
-    /** Says that a flag is set, which has no value worth showing. */
+    /** Marks a violation by a boolean field, which has no value to report. */
     private static final List<String> YES = List.of("");
 
     private final int version;
@@ -54,11 +54,11 @@ final class PodSecurityChecks {
     }
 
     /**
-     * Where something was found that is not allowed.
+     * The locations of a violation.
      *
-     * @param pod whether the pod itself says it
-     * @param containers the names of the containers that do
-     * @param values what they say, sorted
+     * @param pod whether the pod's security context has it
+     * @param containers the names of the containers that have it
+     * @param values the offending values, sorted
      */
     private record Found(boolean pod, List<String> containers, Set<String> values) {
         boolean nowhere() {
@@ -72,10 +72,10 @@ final class PodSecurityChecks {
     }
 
     /**
-     * Why a pod, or what a template makes, is not allowed at a level.
+     * Checks a pod or pod template against a level.
      *
-     * @param version the minor version of Kubernetes whose standards count
-     * @return the failed checks, for people; empty when it is allowed
+     * @param version the minor version of Kubernetes whose standards apply
+     * @return messages for the failed checks; empty if the pod is allowed
      */
     static List<String> violations(PodSecurityLevel level, int version, JsonNode metadata, JsonNode spec) {
         PodSecurityChecks checks = new PodSecurityChecks(version, metadata, spec);
@@ -90,7 +90,7 @@ final class PodSecurityChecks {
         return List.copyOf(checks.violations);
     }
 
-    /** @param more whether the stricter level, which says some of this again, follows */
+    /** @param more whether the restricted checks follow, which override some baseline checks */
     private void baseline(boolean more) {
         appArmor();
         if (!more || version < 22) {
@@ -170,7 +170,7 @@ final class PodSecurityChecks {
         }
     }
 
-    /** Whether the pod's root is nobody on its node. */
+    /** Whether the pod runs in a user namespace ({@code hostUsers: false}), which relaxes some checks. */
     private boolean ownUsers() {
         return version >= 35 && !spec.path("hostUsers").booleanValue(true);
     }
@@ -216,7 +216,7 @@ final class PodSecurityChecks {
                 types.add(type);
                 wrong.add("");
             }
-            // In the order in which they are shown.
+            // In the order in which they are reported.
             for (String field : new String[]{"user", "role"}) {
                 if (!options.path(field).asString("").isEmpty()) {
                     wrong.add(field);
@@ -237,7 +237,7 @@ final class PodSecurityChecks {
                 " set forbidden securityContext.seLinuxOptions: " + String.join("; ", what));
     }
 
-    /** How profiles were set before there were fields for them. */
+    /** Checks the deprecated seccomp annotations, which predate the {@code seccompProfile} fields. */
     private void seccompAnnotations() {
         Set<String> forbidden = new TreeSet<>();
         metadata.path("annotations").forEachEntry((key, value) -> {
@@ -297,10 +297,11 @@ final class PodSecurityChecks {
     }
 
     /**
-     * A setting that must be right wherever it is made, and made for each container by itself or by its pod.
+     * Checks a security context field that must be set on the pod or on every container, and be allowed wherever it is
+     * set.
      *
-     * @param bad what is wrong with a value, or nothing
-     * @param wrong says what must not be set, given that
+     * @param bad returns the forbidden values of the field, if any
+     * @param wrong builds the message for the forbidden values
      */
     private void demanded(String reason, String field, Function<JsonNode, List<String>> bad,
             Function<Set<String>, String> wrong, String right) {
@@ -326,7 +327,7 @@ final class PodSecurityChecks {
         return values.stream().filter(value -> !known.contains(value)).toList();
     }
 
-    /** @param bad gives what is not allowed of a container */
+    /** @param bad returns the forbidden values of a container */
     private Found inContainers(Function<JsonNode, List<String>> bad) {
         List<String> names = new ArrayList<>();
         Set<String> values = new TreeSet<>();
@@ -340,7 +341,7 @@ final class PodSecurityChecks {
         return new Found(false, names, values);
     }
 
-    /** @param bad gives what is not allowed of a security context, of the pod or of a container */
+    /** @param bad returns the forbidden values of a pod's or container's security context */
     private Found inContexts(Function<JsonNode, List<String>> bad) {
         List<String> ofPod = bad.apply(spec.path("securityContext"));
         Found found = inContainers(container -> bad.apply(container.path("securityContext")));
@@ -348,7 +349,7 @@ final class PodSecurityChecks {
         return new Found(!ofPod.isEmpty(), found.containers, found.values);
     }
 
-    /** The volumes of a type that is not allowed. */
+    /** Returns the names of the volumes whose type is forbidden. */
     private List<String> volumes(Predicate<String> forbidden) {
         return spec.path("volumes").valueStream()
                 .filter(volume -> volume.propertyNames().stream()

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 enum PodSecurityLevel {
     PRIVILEGED, BASELINE, RESTRICTED;
 
-    /** The level of a label's value, or null when it is none. */
+    /** Parses a label value. Returns null if it is not a valid level. */
     static @Nullable PodSecurityLevel parse(String text) {
         for (PodSecurityLevel level : values()) {
             if (level.shown().equals(text)) {

@@ -9,11 +9,11 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.FieldError;
 
 /**
- * What a namespace's labels say about its pods.
+ * The pod security policy defined by a namespace's labels.
  *
- * @param enforced what pods are refused for
- * @param audited what is noted in the audit log
- * @param warned what clients that write a pod or a pod template are warned of
+ * @param enforced the standard whose violations reject pods
+ * @param audited the standard whose violations add audit annotations
+ * @param warned the standard whose violations in pods and pod templates cause warnings
  */
 record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
     static final String PREFIX = "pod-security.kubernetes.io/";
@@ -23,19 +23,19 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
     private static final Pattern VERSION = Pattern.compile("v1\\.(0|[1-9][0-9]{0,3})");
     private static final String[] MODES = {"enforce", "audit", "warn"};
 
-    /** Of a namespace that says nothing, where the server's configuration says nothing either. */
+    /** The policy when neither the namespace's labels nor the plugin's configuration set one. */
     static final PodSecurityPolicy PRIVILEGED = new PodSecurityPolicy(Standard.PRIVILEGED, Standard.PRIVILEGED,
             Standard.PRIVILEGED);
 
     /**
-     * A level as it was in some version of Kubernetes.
+     * A pod security level, pinned to a Kubernetes version.
      *
      * @param version {@code latest} or {@code v1.x}
      */
     record Standard(PodSecurityLevel level, String version) {
         static final Standard PRIVILEGED = new Standard(PodSecurityLevel.PRIVILEGED, LATEST);
 
-        /** Why a pod, or what a template makes, does not keep to it; empty when it does. */
+        /** Returns the violations of a pod or pod template; empty if it complies. */
         List<String> violations(JsonNode metadata, JsonNode spec) {
             int minor = version.equals(LATEST) ? LATEST_MINOR : Integer.parseInt(version.substring("v1.".length()));
             return PodSecurityChecks.violations(level, minor, metadata, spec);
@@ -47,7 +47,7 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
         }
     }
 
-    /** What a server's configuration says, written as labels. */
+    /** Parses the defaults of the plugin's configuration, given in the form of namespace labels. */
     static PodSecurityPolicy defaults(JsonNode labels) {
         return new PodSecurityPolicy(standard(labels, "enforce", Standard.PRIVILEGED),
                 standard(labels, "audit", Standard.PRIVILEGED), standard(labels, "warn", Standard.PRIVILEGED));
@@ -59,13 +59,13 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
         Standard warned = standard(labels, "warn", defaults.warned);
         PodSecurityLevel said = PodSecurityLevel.parse(labels.path(PREFIX + "enforce").asString(""));
         if (said != null && !labels.has(PREFIX + "warn") && said.compareTo(warned.level) > 0) {
-            // Templates are not refused: their authors are to learn that the pods will be.
+            // Templates are never rejected, so warn their authors that the pods will be.
             warned = new Standard(said, labels.has(PREFIX + "warn-version") ? warned.version : enforced.version);
         }
         return new PodSecurityPolicy(enforced, standard(labels, "audit", defaults.audited), warned);
     }
 
-    /** A level that cannot be understood is the strictest where it is enforced, so that a slip opens nothing. */
+    /** Parses the labels of one mode. An invalid enforce level counts as restricted, so that a typo fails closed. */
     private static Standard standard(JsonNode labels, String mode, Standard byDefault) {
         JsonNode level = labels.path(PREFIX + mode);
         JsonNode version = labels.path(PREFIX + mode + "-version");
@@ -84,17 +84,17 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
         return VERSION.matcher(text).matches() ? text : LATEST;
     }
 
-    /** Whether any pod is fine. */
+    /** Whether all three modes are privileged, so that nothing needs to be checked. */
     boolean isPrivileged() {
         return enforced.level == PodSecurityLevel.PRIVILEGED && isSilent();
     }
 
-    /** Whether nobody is told of anything. */
+    /** Whether the audit and warn modes are privileged. */
     boolean isSilent() {
         return audited.level == PodSecurityLevel.PRIVILEGED && warned.level == PodSecurityLevel.PRIVILEGED;
     }
 
-    /** What is wrong with a namespace's labels. */
+    /** Validates the pod security labels of a namespace. */
     static List<FieldError> problems(JsonNode labels) {
         List<FieldError> errors = new ArrayList<>();
         for (String mode : MODES) {

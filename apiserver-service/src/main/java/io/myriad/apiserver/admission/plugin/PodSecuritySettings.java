@@ -19,10 +19,10 @@ import io.myriad.apiserver.config.ConfigNode;
 /**
  * A {@code PodSecurityConfiguration}.
  *
- * @param defaults what counts in a namespace unless it says otherwise
- * @param usernames who may write any pod
- * @param namespaces where any pod may be
- * @param runtimeClasses pods that are not looked at
+ * @param defaults the policy for namespaces without labels
+ * @param usernames the exempt users
+ * @param namespaces the exempt namespaces
+ * @param runtimeClasses the exempt runtime classes
  */
 record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Set<String> namespaces,
         Set<String> runtimeClasses) {
@@ -62,7 +62,7 @@ record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Se
         return PodSecurityPolicy.of(labels, defaults);
     }
 
-    /** Why a write is none of the plugin's business whatever is written, or null. */
+    /** Returns the reason if the request's namespace or user is exempt, otherwise null. */
     @Nullable
     String exemption(Attributes write) {
         if (namespaces.contains(write.namespace())) {
@@ -71,7 +71,7 @@ record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Se
         return usernames.contains(write.user().name()) ? "user" : null;
     }
 
-    /** Whether pods like this one are not looked at. */
+    /** Whether the pod's runtime class is exempt. */
     boolean exempts(JsonNode podSpec) {
         return runtimeClasses.contains(podSpec.path("runtimeClassName").asString(""));
     }

@@ -18,7 +18,7 @@ final class PodTopologyLabels implements AdmissionPlugin {
 
     private final IndexedInformer<Map<String, String>> nodes;
 
-    /** @param nodes what {@link #of} gives of each node, by its name */
+    /** @param nodes the topology labels of each node (see {@link #of}), indexed by node name */
     PodTopologyLabels(IndexedInformer<Map<String, String>> nodes) {
         this.nodes = nodes;
     }
@@ -41,7 +41,7 @@ final class PodTopologyLabels implements AdmissionPlugin {
         }
         String node = switch (attributes.subresource()) {
             case "" -> object.path("spec").path("nodeName").stringValue("");
-            // Bindings are copied to the pod with their labels.
+            // The labels of a Binding are copied to the pod.
             case "binding" -> object.path("target").path("kind").stringValue("").equals("Node")
                     ? object.path("target").path("name").stringValue("")
                     : "";
@@ -53,7 +53,7 @@ final class PodTopologyLabels implements AdmissionPlugin {
         }
     }
 
-    /** What is copied of a node, or null where there is nothing. */
+    /** Returns the topology labels of a node, or null if it has none. */
     static @Nullable Map<String, String> of(ObjectView node) {
         ObjectView all = node.at("metadata").at("labels");
         Map<String, String> labels = new TreeMap<>();

@@ -9,7 +9,7 @@ import io.myriad.apiserver.admission.AdmissionPlugin;
 final class Pods {
     private Pods() {}
 
-    /** The pod that is being created, or null for anything else. */
+    /** Returns the pod if the request creates one, otherwise null. */
     static @Nullable ObjectNode created(AdmissionPlugin.Attributes attributes) {
         return isPod(attributes) && attributes.operation() == AdmissionPlugin.Operation.CREATE
                 ? attributes.object()
@@ -21,7 +21,7 @@ final class Pods {
                 && attributes.subresource().isEmpty();
     }
 
-    /** Whether the pod mirrors one that its node got from elsewhere. */
+    /** Whether the pod is the mirror pod of a static pod. */
     static boolean isMirror(ObjectNode pod) {
         return pod.path("metadata").path("annotations").has("kubernetes.io/config.mirror");
     }

@@ -48,7 +48,7 @@ final class PriorityAdmission implements AdmissionPlugin {
         }
     }
 
-    /** An update by a client that does not know the fields keeps them. */
+    /** Preserves the priority fields when an update from an older client omits them. */
     private static void keep(ObjectNode spec, @Nullable ObjectNode old) {
         if (old == null) {
             return;

@@ -47,7 +47,7 @@ final class PrivilegedContainers implements AdmissionPlugin {
         }
     }
 
-    /** Where a resource has the spec of pods; empty where it has none. */
+    /** Returns the path of the pod spec in objects of a resource; empty if they have none. */
     private static String podSpec(String resource) {
         return switch (resource) {
             case "pods" -> "spec";

@@ -18,10 +18,10 @@ import io.myriad.apiserver.storage.ObjectStorage;
  */
 final class QuotaCounter {
     /**
-     * A quota as it was read.
+     * A version of a ResourceQuota.
      *
-     * @param stored the version that a change replaces
-     * @param object its tree; not to be changed
+     * @param stored the stored version, which is the precondition of an update
+     * @param object the decoded object; must not be modified
      */
     record Counted(CachedObject stored, ObjectNode object) {
         String name() {
@@ -32,7 +32,7 @@ final class QuotaCounter {
     /**
      * The result of this server's last update of a quota.
      *
-     * @param base the version that the first of its updates replaced which the watch has not delivered yet
+     * @param base the resource version that preceded this server's updates not yet delivered by the watch
      */
     private record Update(Counted result, long base) {}
 
@@ -44,9 +44,9 @@ final class QuotaCounter {
     private final Map<Key, Update> written = new ConcurrentHashMap<>();
 
     /**
-     * @param storage the quotas
-     * @param decoder reads one
-     * @param encoder the bytes to store, without a resource version
+     * @param storage the storage of ResourceQuotas
+     * @param decoder decodes a quota
+     * @param encoder encodes a quota for storage, without a resource version
      */
     QuotaCounter(ObjectStorage storage, Function<CachedObject, ObjectNode> decoder,
             Function<ObjectNode, byte[]> encoder) {
@@ -55,22 +55,22 @@ final class QuotaCounter {
         this.encoder = encoder;
     }
 
-    /** The quota of a version that the watch brought; what was written before is forgotten then. */
+    /** Decodes a quota delivered by the watch, and discards the cached update that it supersedes. */
     Counted seen(CachedObject stored) {
         long version = stored.resourceVersion();
-        // The base or an older version comes with a new list, as after a restore, in which the update may be lost.
+        // The base or an older version can only come from a relist, such as after a restore that lost the update.
         written.computeIfPresent(key(stored),
                 (key, own) -> version > own.base && version < own.result.stored.resourceVersion() ? own : null);
         return new Counted(stored, decoder.apply(stored));
     }
 
-    /** The quota as this server knows it: what it wrote itself may be newer than what the watch has brought. */
+    /** Returns the newer of the informer's version of a quota and this server's last update of it. */
     Counted newest(Counted quota) {
         Update own = written.get(key(quota.stored));
         return own != null && own.result.stored.resourceVersion() > quota.stored.resourceVersion() ? own.result : quota;
     }
 
-    /** The quota as the store has it now; null when it is gone. */
+    /** Reads the quota with a consistent read. Returns null if it was deleted. */
     @Nullable
     Counted reread(Counted quota) {
         CachedObject now = storage.get(quota.stored.namespace(), quota.stored.name(), "");
@@ -78,9 +78,9 @@ final class QuotaCounter {
     }
 
     /**
-     * Adds to what is used.
+     * Adds usage to the quota's {@code status.used}.
      *
-     * @return false when the quota has changed meanwhile, and nothing was written
+     * @return false on a conflict, in which case nothing was written
      */
     boolean add(Counted quota, Map<String, Quantity> usage) {
         ObjectNode object = quota.object.deepCopy();

@@ -28,13 +28,13 @@ import io.myriad.apiserver.admission.IndexedInformer;
  */
 final class ResourceQuota implements AdmissionPlugin {
     private static final int LOCKS = 64;
-    /** How often the count is made again because others write the same quota. */
+    /** The maximum number of attempts when quota status updates conflict. */
     private static final int MAX_ATTEMPTS = 16;
-    /** Resources that every container must name once a quota limits them. */
+    /** Resources that every container must specify if a quota tracks them. */
     private static final Set<String> COMPUTE = Set.of("cpu", "memory", "requests.cpu", "requests.memory",
             "limits.cpu", "limits.memory");
 
-    /** What no quota counts: what comes by itself, and what is not stored. */
+    /** Resources ignored by quotas: namespaces, events, and reviews, which are not persisted. */
     private static final Set<String> UNCOUNTED = Set.of("namespaces", "events", "events.events.k8s.io",
             "localsubjectaccessreviews.authorization.k8s.io");
 
@@ -44,9 +44,9 @@ final class ResourceQuota implements AdmissionPlugin {
     private final ReentrantLock[] locks = new ReentrantLock[LOCKS];
 
     /**
-     * @param quotas the quotas
-     * @param counter writes down what is used
-     * @param limited what needs a quota
+     * @param quotas the ResourceQuotas, indexed by namespace
+     * @param counter updates the usage in their status
+     * @param limited the resources that require a covering quota
      */
     ResourceQuota(IndexedInformer<QuotaCounter.Counted> quotas, QuotaCounter counter, LimitedResources limited) {
         this.quotas = quotas;
@@ -81,7 +81,9 @@ final class ResourceQuota implements AdmissionPlugin {
         }
     }
 
-    /** New objects count; of changed ones those whose size counts, and pods that enter another scope. */
+    /**
+     * Whether the request can increase usage: a create, or an update that can resize an object or change a pod's scope.
+     */
     private static boolean counts(Attributes attributes) {
         String resource = attributes.resource().groupResource();
         return switch (attributes.operation()) {
@@ -103,7 +105,7 @@ final class ResourceQuota implements AdmissionPlugin {
         Map<String, Quantity> usage = ObjectUsage.of(resource, object);
         ObjectNode old = attributes.oldObject();
         Map<String, Quantity> growth = old == null ? usage : growth(usage, ObjectUsage.of(resource, old));
-        // A quota whose scope the object enters has not counted any of it.
+        // A quota whose scope the object newly enters is charged the full usage, not just the delta.
         Function<QuotaCounter.Counted, Map<String, Quantity>> charged = quota -> old != null
                 && QuotaScopes.match(quota.object().path("spec"), resource, old) ? growth : usage;
         List<QuotaCounter.Counted> fitting = new ArrayList<>();
@@ -120,9 +122,9 @@ final class ResourceQuota implements AdmissionPlugin {
         if (!missing.isEmpty()) {
             throw refused(attributes, missing);
         }
-        // First all are asked, then all are charged, so that a refusal by one costs the others nothing.
+        // Check all quotas before charging any, so that a rejection leaves their usage unchanged.
         for (QuotaCounter.Counted quota : fitting) {
-            // What is known of a quota may be old. A write finds that out; a dry run has none, so it asks the store.
+            // The cached quota may be stale. A write detects that by a conflict; a dry run must read from the store.
             QuotaCounter.Counted now = attributes.dryRun() ? counter.reread(quota) : counter.newest(quota);
             if (now != null) {
                 check(attributes, object, now, charged.apply(quota));
@@ -136,7 +138,7 @@ final class ResourceQuota implements AdmissionPlugin {
         }
     }
 
-    /** What is used in addition. The quota controller releases the rest, once the write has succeeded. */
+    /** Returns the increase in usage. Decreases are left to the quota controller, after the write has succeeded. */
     private static Map<String, Quantity> growth(Map<String, Quantity> now, Map<String, Quantity> before) {
         Map<String, Quantity> result = new TreeMap<>(now);
         before.forEach((name, amount) -> result.merge(name, amount.negated(), Quantity::plus));
@@ -162,7 +164,7 @@ final class ResourceQuota implements AdmissionPlugin {
                 "too many concurrent updates, try again"));
     }
 
-    /** What the quota has to count, or a refusal. */
+    /** Returns the usage to charge to the quota, or throws if that would exceed it. */
     private static Map<String, Quantity> check(Attributes attributes, ObjectNode object, QuotaCounter.Counted quota,
             Map<String, Quantity> usage) {
         JsonNode status = quota.object().path("status");

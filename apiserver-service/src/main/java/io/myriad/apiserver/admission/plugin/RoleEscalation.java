@@ -32,7 +32,7 @@ final class RoleEscalation implements AdmissionPlugin {
     private final RbacAuthorizer rbac;
     private final Authorizer authorizer;
 
-    /** @param lookup finds the roles that bindings name */
+    /** @param lookup reads the roles that bindings refer to */
     RoleEscalation(ObjectLookup lookup, RbacAuthorizer rbac, Authorizer authorizer) {
         this.lookup = lookup;
         this.rbac = rbac;
@@ -60,7 +60,7 @@ final class RoleEscalation implements AdmissionPlugin {
     }
 
     private void role(Attributes write, ObjectNode role) {
-        // A right to escalate single roles is one for those that exist.
+        // An escalate permission restricted by resourceNames does not apply to creates.
         String name = write.operation() == Operation.CREATE ? "" : write.name();
         if (may(write, "escalate", write.resource().resource(), name)) {
             return;
@@ -85,7 +85,7 @@ final class RoleEscalation implements AdmissionPlugin {
         if (may(write, "bind", roles.resource(), name)) {
             return;
         }
-        // Binding a role that does not exist yet would grant whatever is written into it later.
+        // Binding a role that does not exist yet would grant any rules added to it later.
         ObjectNode role = lookup.current(roles, cluster ? "" : write.namespace(), name);
         if (role == null) {
             throw new StatusException(Status.notFound(roles.groupResource(), name));

@@ -94,7 +94,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         }
     }
 
-    /** The pod's class; null when it names none. */
+    /** Returns the pod's RuntimeClass, or null if it specifies none. */
     private @Nullable ObjectNode find(ObjectNode pod, String podName) {
         String name = pod.path("spec").path("runtimeClassName").stringValue("");
         if (name.isEmpty()) {

@@ -23,7 +23,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final String DEFAULT_ACCOUNT = "default";
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final String VOLUME_PREFIX = "kube-api-access-";
-    /** An hour, and the seven seconds by which kubelets recognise the default. */
+    /** One hour plus seven seconds: upstream's marker for the expiration of automatically mounted tokens. */
     private static final long TOKEN_SECONDS = 3607;
     private static final int SUFFIX_LENGTH = 5;
     private static final String SUFFIX_ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
@@ -53,7 +53,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
             spec.put("serviceAccountName", DEFAULT_ACCOUNT);
         }
         String name = spec.path("serviceAccountName").stringValue("");
-        // Both names are stored: the older one is how old clients know it.
+        // Also set the deprecated alias of serviceAccountName, for old clients.
         spec.put("serviceAccount", name);
         ObjectNode account = requiredAccount(attributes.namespace(), pod);
         if (mountsToken(account, spec)) {
@@ -170,7 +170,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
         return mountsToken ? "a mirror pod may not use ServiceAccountToken volume projections" : "";
     }
 
-    /** A later plugin may have changed the pod's account. */
+    /** Returns the pod's service account. Looked up in both phases, because a later plugin may have changed it. */
     private ObjectNode requiredAccount(String namespace, ObjectNode pod) {
         String name = pod.path("spec").path("serviceAccountName").stringValue("");
         ObjectNode account = account(namespace, name);

@@ -23,7 +23,7 @@ final class AuditAnnotations {
     private final Map<String, Set<String>> values = new LinkedHashMap<>();
     private final ArrayNode failures = JsonNodeFactory.instance.arrayNode();
 
-    /** A validation that did not pass where the binding wants it noted. */
+    /** Records a failed validation for a binding with the {@code Audit} action. */
     void failed(Binding binding, int index, String message) {
         if (failures.size() < MAX_FAILURES) {
             ObjectNode failure = failures.addObject().put("message", message).put("policy", binding.policy())
@@ -32,7 +32,7 @@ final class AuditAnnotations {
         }
     }
 
-    /** Evaluates a policy's audit annotations; what could not be evaluated comes back. */
+    /** Evaluates a policy's audit annotations and returns the evaluation errors. */
     List<Expression.Failure> add(String policy, Program program, Map<String, Object> inputs) {
         List<Expression.Failure> failed = new ArrayList<>();
         if (program.annotations().isEmpty()) {

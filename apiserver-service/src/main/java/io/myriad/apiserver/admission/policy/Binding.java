@@ -8,13 +8,13 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.apiserver.admission.webhook.MatchConstraints;
 
 /**
- * What puts a policy into force.
+ * An admission policy binding.
  *
- * @param name its name
+ * @param name the binding's name
  * @param policy the policy's name
- * @param constraints which of the policy's writes; no rules mean all
- * @param parameters how the policy's parameters are found ({@code paramRef}), or a missing node
- * @param actions what becomes of writes that do not pass: {@code Deny}, {@code Warn}, {@code Audit}
+ * @param constraints narrows the requests that the policy matches; no rules match all
+ * @param parameters the {@code paramRef}, or a missing node
+ * @param actions the {@code validationActions}: {@code Deny}, {@code Warn}, {@code Audit}
  */
 public record Binding(String name, String policy, MatchConstraints constraints, JsonNode parameters,
         Set<String> actions) {

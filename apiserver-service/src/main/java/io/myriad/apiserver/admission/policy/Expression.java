@@ -16,7 +16,9 @@ import io.myriad.cel.ExpressionScope;
  * @param program the compiled expression
  */
 record Expression(String text, AdmissionExpression program) {
-    /** An expression whose result is looked at when it is there, as older policies may have types that are not known. */
+    /**
+     * Compiles an expression whose result type is checked at evaluation, since stored policies may have dynamic types.
+     */
     static Expression of(JsonNode text, ExpressionScope scope) {
         return of(text, scope, ExpressionResult.ANY);
     }
@@ -25,7 +27,7 @@ record Expression(String text, AdmissionExpression program) {
         return new Expression(text.asString("").strip(), scope.compile(text.asString(""), result));
     }
 
-    /** @throws Failure when it cannot be evaluated */
+    /** @throws Failure if the evaluation fails */
     Object evaluate(Map<String, Object> inputs, CostBudget budget) {
         try {
             return program.evaluate(inputs, budget);
@@ -34,7 +36,7 @@ record Expression(String text, AdmissionExpression program) {
         }
     }
 
-    /** @throws Failure also when it is neither true nor false */
+    /** @throws Failure if the evaluation fails or the result is not a boolean */
     boolean holds(Map<String, Object> inputs, CostBudget budget) {
         if (evaluate(inputs, budget) instanceof Boolean answer) {
             return answer;
@@ -42,7 +44,7 @@ record Expression(String text, AdmissionExpression program) {
         throw new Failure("expression '" + text + "' resulted in error: must evaluate to bool");
     }
 
-    /** The patch that it makes. */
+    /** Evaluates a mutation expression to its patch. */
     JsonNode patch(Map<String, Object> inputs, CostBudget budget) {
         if (!program.error().isEmpty()) {
             throw new Failure(program.error());
@@ -59,7 +61,7 @@ record Expression(String text, AdmissionExpression program) {
         return new Failure("expression '" + text + "' resulted in error: " + failure.getMessage());
     }
 
-    /** An expression, or something that it needs, cannot be evaluated. */
+    /** The evaluation of an expression, or of a variable that it uses, failed. */
     static final class Failure extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 

@@ -40,11 +40,11 @@ public final class Invocations {
     private final Authorizer authorizer;
 
     /**
-     * @param policies all policies of a kind
-     * @param bindings all bindings of such policies
-     * @param lookup finds namespaces and parameters
-     * @param objects what is served, and in which versions
-     * @param authorizer answers what expressions ask
+     * @param policies all validating or all mutating policies
+     * @param bindings the bindings of those policies
+     * @param lookup reads namespaces and parameter objects
+     * @param objects the served kinds and their versions
+     * @param authorizer backs the CEL variable {@code authorizer}
      */
     public Invocations(Configurations<Policy> policies, Configurations<Binding> bindings, ObjectLookup lookup,
             AdmittedObjects objects, Authorizer authorizer) {
@@ -60,7 +60,7 @@ public final class Invocations {
         return objects;
     }
 
-    /** Whether a policy is for such writes, whatever is written. */
+    /** Whether the resource rules of any policy match the request, regardless of its objects. */
     boolean isAbout(AdmissionPlugin.Attributes write) {
         for (Policy policy : policies(write)) {
             if (matcher.isAbout(policy.constraints(), write)) {
@@ -78,7 +78,7 @@ public final class Invocations {
         return CONFIGURATIONS.contains(write.resource().groupResource());
     }
 
-    /** One for each parameter of each binding, by the names of policies and bindings. */
+    /** Returns one invocation per matching binding and parameter object, sorted by policy and binding name. */
     List<Invocation> of(AdmissionPlugin.Attributes write) {
         List<Policy> known = policies(write);
         if (known.isEmpty()) {
@@ -109,7 +109,7 @@ public final class Invocations {
         }
     }
 
-    /** What expressions may name, variables and parameters excluded: the write as it is now. */
+    /** Returns the CEL activation for the request's current state, without {@code variables} and {@code params}. */
     Map<String, Object> inputs(AdmissionPlugin.Attributes write, AdmittedObjects.Version version) {
         ObjectNode request = Review.request("", write, version, null, null);
         request.remove(List.of("uid", "object", "oldObject"));
@@ -126,7 +126,7 @@ public final class Invocations {
         return inputs;
     }
 
-    /** The inputs for one invocation. */
+    /** Returns the CEL activation with the invocation's {@code params} added. */
     static Map<String, Object> withParameter(Map<String, Object> inputs, Invocation invocation) {
         Map<String, Object> all = new HashMap<>(inputs);
         all.put("params", value(invocation.parameter()));

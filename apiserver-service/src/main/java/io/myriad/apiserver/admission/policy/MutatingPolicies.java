@@ -22,7 +22,7 @@ import io.myriad.cel.CostBudget;
  * Policies with {@code reinvocationPolicy: IfNeeded} run again if the object was changed after them.
  */
 public final class MutatingPolicies implements ReinvocablePlugin {
-    /** Tells invocations apart, also when the policy was written again in between. */
+    /** Identifies an invocation across reinvocation, even if the policy was updated in between. */
     private record Key(String policy, String binding, String namespace, String parameter) {
         static Key of(Invocation invocation) {
             ObjectNode parameter = invocation.parameter();
@@ -35,12 +35,12 @@ public final class MutatingPolicies implements ReinvocablePlugin {
         }
     }
 
-    /** Why a policy could not do its work. */
+    /** An error in evaluating or applying a policy. */
     private record Failure(String text, StatusReason reason) {}
 
     private final Invocations invocations;
 
-    /** @param invocations finds the policies that change */
+    /** @param invocations finds the matching mutating policies */
     public MutatingPolicies(Invocations invocations) {
         this.invocations = invocations;
     }
@@ -63,7 +63,7 @@ public final class MutatingPolicies implements ReinvocablePlugin {
     @Override
     public void admit(AdmissionPlugin.Attributes write, Reinvocation.Turn turn) {
         if (write.operation() == Operation.DELETE) {
-            return; // there is nothing to change
+            return; // there is no object to mutate
         }
         List<Invocation> found = invocations.of(write);
         List<Failure> failures = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class MutatingPolicies implements ReinvocablePlugin {
         turn.ran(key, invocation.policy().reinvoked(), changed);
     }
 
-    /** Makes one change; whether the object is another one then. */
+    /** Applies one mutation and returns whether it changed the object. */
     private boolean change(Mutation mutation, Invocation invocation, Map<String, Object> inputs,
             AdmissionPlugin.Attributes write) {
         AdmittedObjects objects = invocations.objects();

@@ -27,10 +27,10 @@ record Mutation(Expression expression, boolean merged) {
     }
 
     /**
-     * The object as it is after the change: complete, with defaults.
+     * Returns the mutated object, with defaults applied.
      *
-     * @param inputs what the expression may name, variables included
-     * @throws Expression.Failure when there is no patch, or it does not fit
+     * @param inputs the CEL activation, including {@code variables}
+     * @throws Expression.Failure if the patch cannot be evaluated or applied
      */
     ObjectNode apply(ObjectNode object, Map<String, Object> inputs, AdmittedObjects objects,
             AdmittedObjects.Version version) {

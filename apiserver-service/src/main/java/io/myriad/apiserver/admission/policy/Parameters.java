@@ -17,7 +17,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 
 /** Finds the parameter objects of policy bindings. Thread-safe. */
 final class Parameters {
-    /** A binding cannot be used as it is. */
+    /** The parameters of a binding cannot be resolved. */
     static final class Unusable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ final class Parameters {
         this.objects = objects;
     }
 
-    /** The parameters: the policy is evaluated once for each. One that is null stands for a policy without. */
+    /** Returns the parameter objects; the policy is evaluated once for each. A null element means no parameters. */
     List<@Nullable ObjectNode> of(Policy policy, Binding binding, AdmissionPlugin.Attributes write) throws Unusable {
         GroupVersionKind kind = policy.parameterKind();
         JsonNode reference = binding.parameters();

@@ -49,17 +49,17 @@ public final class Policy {
         return constraints;
     }
 
-    /** Whether a write goes on when the policy cannot be evaluated. */
+    /** Whether the {@code failurePolicy} is {@code Ignore}. */
     boolean mayFail() {
         return mayFail;
     }
 
-    /** Whether a policy that changes objects is asked again when others changed the object after it. */
+    /** Whether the {@code reinvocationPolicy} is {@code IfNeeded}. */
     boolean reinvoked() {
         return reinvoked;
     }
 
-    /** The kind of its parameters, or null when it has none. */
+    /** Returns the {@code paramKind}, or null if the policy has no parameters. */
     @Nullable
     GroupVersionKind parameterKind() {
         return parameterKind;

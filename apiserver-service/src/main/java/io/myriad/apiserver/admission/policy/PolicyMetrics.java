@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
-/** Counts what validating policies did about writes that they are against, with kube-apiserver's names and buckets. */
+/** Metrics of failed ValidatingAdmissionPolicy checks, with the names and buckets of kube-apiserver. */
 final class PolicyMetrics {
     private static final String PREFIX = "apiserver_validating_admission_policy_check_";
     private static final Duration[] BOUNDS = {Duration.ofNanos(500), Duration.ofMillis(1), Duration.ofMillis(10),
@@ -22,11 +22,11 @@ final class PolicyMetrics {
     }
 
     /**
-     * An expression was against a write, or could not be evaluated.
+     * Records a validation that failed or could not be evaluated.
      *
-     * @param ignored whether the write goes on as if there were no policy
-     * @param message what is said about it
-     * @param startNanos when the expression's evaluation began
+     * @param ignored whether the failure policy ignores it
+     * @param message the failure message
+     * @param startNanos when the evaluation started
      */
     void checked(Invocation invocation, boolean ignored, String message, long startNanos) {
         long nanos = System.nanoTime() - startNanos;
@@ -40,7 +40,7 @@ final class PolicyMetrics {
         }
     }
 
-    /** Upstream also reads it from the message. */
+    /** Derives the {@code error_type} label from the message, as upstream does. */
     private static String errorType(String message) {
         if (message.contains("compilation failed")) {
             return "compile_error";

@@ -21,10 +21,10 @@ import io.myriad.cel.ExpressionScope;
  */
 record Program(List<Expression> conditions, List<Variables.Definition> variables, List<Validation> validations,
         List<AuditAnnotation> annotations, List<Mutation> mutations) {
-    /** A text for the audit log. */
+    /** An entry of the policy's {@code auditAnnotations}. */
     record AuditAnnotation(String key, Expression value) {}
 
-    /** Compiles a policy's {@code spec}. What is wrong with an expression shows when it is evaluated. */
+    /** Compiles a policy's {@code spec}. Compilation errors are reported when the expression is evaluated. */
     static Program of(JsonNode spec) {
         ExpressionScope scope = ExpressionScope.ofWrite(spec.path("paramKind").isObject()).withVariables();
         List<Variables.Definition> variables = new ArrayList<>();
@@ -46,16 +46,16 @@ record Program(List<Expression> conditions, List<Variables.Definition> variables
         return list.valueStream().map(reader).toList();
     }
 
-    /** What expressions may name, variables included. */
+    /** Returns the CEL activation with the policy's {@code variables} added. */
     Map<String, Object> withVariables(Map<String, Object> inputs, CostBudget budget) {
         return new Variables(variables, inputs, budget).withInputs();
     }
 
     /**
-     * Whether the policy is for a write: one condition that is false is enough for a no, whatever becomes of the others.
+     * Evaluates the match conditions. One false condition skips the policy, even if others fail to evaluate.
      *
-     * @param inputs what expressions may name, variables excluded
-     * @throws Expression.Failure when no condition is false and some cannot be evaluated
+     * @param inputs the CEL activation, without {@code variables}
+     * @throws Expression.Failure if no condition is false and at least one fails to evaluate
      */
     boolean applies(Map<String, Object> inputs) {
         if (conditions.isEmpty()) {
@@ -63,7 +63,7 @@ record Program(List<Expression> conditions, List<Variables.Definition> variables
         }
         CostBudget budget = CostBudget.ofMatchConditions();
         Map<String, Object> withoutNamespace = new HashMap<>(inputs);
-        withoutNamespace.put("namespaceObject", Map.of()); // as upstream, where conditions know nothing of it
+        withoutNamespace.put("namespaceObject", Map.of()); // as upstream, match conditions cannot see the namespace object
         Map<String, Object> all = withVariables(withoutNamespace, budget);
         List<String> failures = new ArrayList<>();
         for (Expression condition : conditions) {

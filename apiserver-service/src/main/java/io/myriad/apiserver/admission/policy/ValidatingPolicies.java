@@ -22,15 +22,15 @@ import io.myriad.cel.CostBudget;
  * recorded in the audit event.
  */
 public final class ValidatingPolicies implements AdmissionPlugin {
-    /** A refusal: its text without the object, and its reason. */
+    /** A denial: its message, without the object's name, and its status reason. */
     private record Denied(String text, StatusReason reason) {}
 
     private final Invocations invocations;
     private final PolicyMetrics metrics;
 
     /**
-     * @param invocations finds the policies that refuse
-     * @param registry for metrics
+     * @param invocations finds the matching validating policies
+     * @param registry the registry for policy metrics
      */
     public ValidatingPolicies(Invocations invocations, MeterRegistry registry) {
         this.invocations = invocations;
@@ -56,7 +56,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
     public void validate(Attributes write) {
         List<Invocation> found = invocations.of(write);
         if (found.isEmpty()) {
-            return; // as for most writes
+            return; // the common case
         }
         List<Denied> denied = new ArrayList<>();
         Map<AdmittedObjects.Version, Map<String, Object>> inputs = new HashMap<>();
@@ -153,7 +153,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
                 new Status(denied.reason.code(), denied.reason, forbidden.message(), with));
     }
 
-    /** The name is made later when the client leaves it to the server. */
+    /** Returns the name for error messages. With {@code generateName}, the request attributes have none yet. */
     static String name(Attributes write) {
         if (!write.name().isEmpty()) {
             return write.name();

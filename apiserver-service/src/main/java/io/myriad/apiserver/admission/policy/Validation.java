@@ -11,10 +11,10 @@ import io.myriad.cel.ExpressionScope;
 
 /** A validation of a policy: an expression and the message for its violation. Immutable. */
 record Validation(Expression condition, String message, @Nullable Expression messageExpression, StatusReason reason) {
-    /** Longer messages that expressions make are not used, as upstream. */
+    /** Longer results of a {@code messageExpression} are ignored, as upstream. */
     private static final int MAX_MESSAGE_CHARACTERS = 5 * 1024;
 
-    /** A validation that a write does not pass. */
+    /** The result of a failed validation. */
     record Denial(String message, StatusReason reason) {}
 
     static Validation of(JsonNode node, ExpressionScope scope) {
@@ -29,7 +29,7 @@ record Validation(Expression condition, String message, @Nullable Expression mes
                 made.asString("").isEmpty() ? null : Expression.of(made, scope.withoutAuthorizer()), reason);
     }
 
-    /** What to say to a write that does not pass, or null for one that does. */
+    /** Evaluates the validation. Returns the denial, or null if it passes. */
     @Nullable
     Denial check(Map<String, Object> inputs, CostBudget budget) {
         return condition.holds(inputs, budget) ? null : new Denial(message(inputs, budget), reason);
@@ -44,7 +44,7 @@ record Validation(Expression condition, String message, @Nullable Expression mes
                     return made;
                 }
             } catch (Expression.Failure failure) {
-                // The fixed message says what is wrong then.
+                // Fall back to the static message.
             }
         }
         return message.isEmpty() ? "failed expression: " + condition.text() : message;

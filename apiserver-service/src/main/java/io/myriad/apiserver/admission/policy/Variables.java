@@ -16,7 +16,7 @@ import io.myriad.cel.CostBudget;
  * thread.
  */
 final class Variables extends AbstractMap<String, Object> {
-    /** A variable and what it is. */
+    /** A named variable and its expression. */
     record Definition(String name, Expression expression) {}
 
     private final List<Definition> definitions;
@@ -26,8 +26,8 @@ final class Variables extends AbstractMap<String, Object> {
     private final CostBudget budget;
 
     /**
-     * @param inputs what expressions may name beside variables
-     * @param budget what all expressions over them may cost
+     * @param inputs the CEL activation, without {@code variables}
+     * @param budget the runtime cost budget shared by the expressions
      */
     Variables(List<Definition> definitions, Map<String, Object> inputs, CostBudget budget) {
         this(definitions, definitions.size(), inputs, new HashMap<>(), budget);
@@ -42,7 +42,7 @@ final class Variables extends AbstractMap<String, Object> {
         this.budget = budget;
     }
 
-    /** What expressions may name, these variables included. */
+    /** Returns the CEL activation with these variables added. */
     Map<String, Object> withInputs() {
         Map<String, Object> all = new HashMap<>(inputs);
         all.put("variables", this);

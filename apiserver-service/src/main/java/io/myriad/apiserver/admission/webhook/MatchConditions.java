@@ -36,10 +36,10 @@ final class MatchConditions {
     }
 
     /**
-     * The first condition that says no; if none does, the first that could not be evaluated; null when all hold.
+     * Returns the first false condition, else the first that failed to evaluate, or null if all are true.
      *
-     * @param request the review's {@code request}
-     * @param authorizer what conditions may ask about the user
+     * @param request the {@code request} of the AdmissionReview
+     * @param authorizer supplies the CEL variable {@code authorizer}
      */
     @Nullable
     Unmet unmet(ObjectNode request, Supplier<Map<String, Object>> authorizer) {

@@ -8,17 +8,17 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.selector.LabelSelector;
 
 /**
- * Which writes a webhook, a policy or a policy's binding is for. Immutable.
+ * The requests that a webhook, policy or policy binding matches. Immutable.
  *
- * @param rules which writes; none at all in a binding means all
- * @param excluded which of them not
- * @param equivalent whether a rule for one version is for the others too
- * @param namespaceSelector which namespaces
- * @param objectSelector which objects
+ * @param rules the resource rules; in a binding, an empty list matches everything
+ * @param excluded the {@code excludeResourceRules}
+ * @param equivalent whether the {@code matchPolicy} is {@code Equivalent}
+ * @param namespaceSelector selects by the labels of the namespace
+ * @param objectSelector selects by the labels of the object
  */
 public record MatchConstraints(List<Rule> rules, List<Rule> excluded, boolean equivalent,
         LabelSelector namespaceSelector, LabelSelector objectSelector) {
-    /** Those of a policy or a binding. */
+    /** Parses the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
     public static MatchConstraints of(JsonNode constraints) {
         return new MatchConstraints(rules(constraints.path("resourceRules")),
                 rules(constraints.path("excludeResourceRules")), equivalent(constraints),
@@ -35,7 +35,7 @@ public record MatchConstraints(List<Rule> rules, List<Rule> excluded, boolean eq
         return !definition.path("matchPolicy").asString("Equivalent").equals("Exact");
     }
 
-    /** Absent selectors choose everything here. */
+    /** Parses a label selector; an absent one matches everything. */
     static LabelSelector selector(JsonNode selector) {
         return selector.isObject() ? LabelSelector.of(selector) : LabelSelector.everything();
     }

@@ -34,17 +34,19 @@ public final class Matcher {
         this.objects = objects;
     }
 
-    /** Whether webhooks or policies are written, about which only those from files are asked. */
+    /** Whether the request is for an admission configuration object, to which only static manifests apply. */
     static boolean isConfiguration(AdmissionPlugin.Attributes write) {
         return CONFIGURATIONS.contains(write.resource().groupResource());
     }
 
-    /** Whether the constraints can be met by a write of this resource, whatever is written. */
+    /** Whether the resource rules match the request, ignoring the selectors. */
     public boolean isAbout(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
         return byRules(constraints.rules(), constraints.equivalent(), write) != null;
     }
 
-    /** The version in which a webhook or a policy gets the write's objects; null when the write is not for it. */
+    /**
+     * Returns the version in which a webhook or policy receives the objects, or null if it does not match the request.
+     */
     public AdmittedObjects.@Nullable Version version(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
         AdmittedObjects.Version found = byRules(constraints.rules(), constraints.equivalent(), write);
         return found != null && inNamespace(constraints.namespaceSelector(), write)
@@ -52,7 +54,7 @@ public final class Matcher {
                 && byRules(constraints.excluded(), constraints.equivalent(), write) == null ? found : null;
     }
 
-    /** Whether a binding, which need not have rules, is for a write. */
+    /** Whether a binding matches a request. A binding without rules matches every resource. */
     public boolean isFor(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
         return (constraints.rules().isEmpty() || byRules(constraints.rules(), constraints.equivalent(), write) != null)
                 && inNamespace(constraints.namespaceSelector(), write)
@@ -88,7 +90,7 @@ public final class Matcher {
         return false;
     }
 
-    /** The namespace of this name, or null. */
+    /** Returns the namespace from the cache, falling back to a live lookup; null if it does not exist. */
     public @Nullable ObjectNode namespace(String name) {
         ObjectNode namespace = lookup.cached(NAMESPACES, "", name);
         return namespace != null ? namespace : lookup.current(NAMESPACES, "", name);

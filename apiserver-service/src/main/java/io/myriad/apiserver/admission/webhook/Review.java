@@ -24,15 +24,15 @@ import io.myriad.apiserver.authentication.User;
 
 /** Creates the AdmissionReview for a webhook and validates its response. Pure. */
 public final class Review {
-    /** A refusal is a failure, whatever code the webhook gave it. */
+    /** The minimum HTTP status of a rejection; lower codes from a webhook are raised to it. */
     private static final int MIN_REFUSAL_CODE = 400;
 
     /**
-     * An answer.
+     * A webhook's response.
      *
-     * @param refusal why not, or null when the write is allowed
-     * @param patch the operations to apply to the object that was sent, or null
-     * @param warnings for the client
+     * @param refusal the status of a rejection, or null if the request is allowed
+     * @param patch the JSON patch for the object that was sent, or null
+     * @param warnings the warnings for the client
      */
     record Response(@Nullable Status refusal, @Nullable JsonNode patch, List<String> warnings) {}
 
@@ -115,10 +115,10 @@ public final class Review {
     }
 
     /**
-     * Reads an answer.
+     * Parses and validates a webhook's response.
      *
-     * @param mutating whether it may have a patch
-     * @throws IOException when it is no answer to the request
+     * @param mutating whether it may contain a patch
+     * @throws IOException if it is not a valid response to the request
      */
     static Response response(Webhook webhook, String uid, byte[] body, boolean mutating) throws IOException {
         JsonNode review;

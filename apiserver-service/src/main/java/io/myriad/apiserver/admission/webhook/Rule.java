@@ -9,11 +9,11 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /**
- * Which writes a webhook is for; {@code *} stands for all. Resources are {@code pods}, {@code pods/status}, <code>pods/*
- * </code>, <code>*&#47;scale</code> and the like.
+ * A rule that matches requests by operation and resource; {@code *} is a wildcard. Resources have forms such as
+ * {@code pods}, {@code pods/status}, <code>pods/&#42;</code> and <code>*&#47;scale</code>.
  *
  * @param scope {@code Cluster}, {@code Namespaced} or {@code *}
- * @param objects the names of objects; none for all
+ * @param objects the {@code resourceNames}; empty for all
  */
 public record Rule(Set<String> operations, Set<String> groups, Set<String> versions, Set<String> resources,
         String scope,
@@ -33,10 +33,10 @@ public record Rule(Set<String> operations, Set<String> groups, Set<String> versi
     }
 
     /**
-     * Whether the rule is about a write.
+     * Whether the rule matches a request.
      *
-     * @param name of the object
-     * @param namespaced whether the object lives in a namespace; namespaces themselves do not
+     * @param name the object's name
+     * @param namespaced whether the object is namespace-scoped; Namespaces are not
      */
     boolean matches(AdmissionPlugin.Operation operation, GroupVersionResource resource, String subresource,
             String name, boolean namespaced) {

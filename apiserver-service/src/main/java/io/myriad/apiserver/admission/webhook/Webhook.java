@@ -8,17 +8,17 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.apiserver.client.Endpoint;
 
 /**
- * A webhook as its configuration describes it.
+ * A webhook from a webhook configuration.
  *
- * @param configuration the configuration's name, which is the order in which they are called
- * @param name its own name, for messages
- * @param constraints which writes it is for
- * @param conditions further conditions
- * @param mayFail whether a write goes on when the call fails
- * @param timeoutSeconds how long a call may take
- * @param reviewVersion the version of AdmissionReview that it understands and this server speaks
- * @param reinvoked whether it is asked again when others changed the object after it; mutating ones only
- * @param client how it is called
+ * @param configuration the configuration's name, which determines the call order
+ * @param name the webhook's name
+ * @param constraints its rules and selectors
+ * @param conditions its match conditions
+ * @param mayFail whether the {@code failurePolicy} is {@code Ignore}
+ * @param timeoutSeconds the timeout of a call
+ * @param reviewVersion the negotiated version of AdmissionReview
+ * @param reinvoked whether the {@code reinvocationPolicy} is {@code IfNeeded}; mutating webhooks only
+ * @param client the endpoint from its {@code clientConfig}
  */
 public record Webhook(String configuration, String name, MatchConstraints constraints,
         MatchConditions conditions, boolean mayFail,

@@ -26,11 +26,11 @@ import io.myriad.apiserver.client.ServiceAddresses;
  * Calls webhooks over HTTPS and follows redirects. Thread-safe; calls block.
  */
 public final class WebhookClient implements MeterBinder {
-    /** The most that a webhook may answer. */
+    /** The maximum size of a webhook's response. */
     private static final long MAX_ANSWER_BYTES = 16L << 20;
     private static final int MAX_REDIRECTS = 10;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    /** Redirects after which the request is sent again as it was. */
+    /** The redirect codes that preserve the method and the body. */
     private static final Set<Integer> REPEATING = Set.of(307, 308);
 
     /** Sends requests to the network. */
@@ -61,8 +61,8 @@ public final class WebhookClient implements MeterBinder {
     /**
      * Posts a review.
      *
-     * @return the body of a 200
-     * @throws IOException when there is no such answer in time; names the URL and the cause
+     * @return the body of the 200 response
+     * @throws IOException on a timeout or any other response; the message names the URL and the cause
      */
     public byte[] post(Endpoint endpoint, byte[] body, int timeoutSeconds) throws IOException, InterruptedException {
         URI url = URI.create(endpoint.url() + "?timeout=" + timeoutSeconds + "s");
@@ -100,14 +100,14 @@ public final class WebhookClient implements MeterBinder {
                 return to;
             }
         } catch (IllegalArgumentException malformed) {
-            // Said below.
+            // Reported by the exception below.
         }
         throw new IOException("redirected to \"" + location + "\", which is not an HTTPS URL");
     }
 
     private HttpResponse<byte[]> ask(Endpoint endpoint, URI url, byte @Nullable [] body, long deadline)
             throws IOException, InterruptedException {
-        // Whatever it is redirected to, a service's certificate is for the service.
+        // For a Service, verify the certificate against the Service's host name, even after a redirect.
         String host = endpoint instanceof Endpoint.Service service ? service.host() : url.getHost();
         InetSocketAddress address = endpoint instanceof Endpoint.Service service
                 && url.getRawAuthority().equals(service.url().getRawAuthority())
@@ -125,7 +125,7 @@ public final class WebhookClient implements MeterBinder {
         CompletableFuture<HttpResponse<byte[]>> answer = connector
                 .send(clients.of(new HttpsClients.Server(host, endpoint.authorities(), true)), request.build());
         try {
-            // The time counts until the whole answer is here, not only its head.
+            // The timeout covers the whole response, not just its headers.
             return answer.get(left, TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
             answer.cancel(true);

@@ -29,7 +29,7 @@ public final class WebhookDispatcher {
     private static final Comparator<List<Webhook>> BY_NAME = Comparator
             .comparing(webhooks -> webhooks.isEmpty() ? "" : webhooks.getFirst().configuration());
 
-    /** Upstream's code for webhooks that give no answer. */
+    /** The status code that upstream records for a failed webhook call. */
     private static final int UNAVAILABLE = 503;
 
     private final Configurations<List<Webhook>> configurations;
@@ -59,13 +59,13 @@ public final class WebhookDispatcher {
         this.metrics = new WebhookMetrics(registry);
     }
 
-    /** All webhooks in the order in which they are called. */
+    /** Returns all webhooks in call order. */
     List<Webhook> webhooks(AdmissionPlugin.Attributes write) {
         List<List<Webhook>> known = configurations.of(Matcher.isConfiguration(write), BY_NAME);
         return known.isEmpty() ? List.of() : known.stream().flatMap(List::stream).toList();
     }
 
-    /** Whether a webhook is for such writes, whatever is written. */
+    /** Whether the rules of any webhook match the request, regardless of its objects. */
     boolean isAbout(AdmissionPlugin.Attributes write) {
         for (Webhook webhook : webhooks(write)) {
             if (matcher.isAbout(webhook.constraints(), write)) {

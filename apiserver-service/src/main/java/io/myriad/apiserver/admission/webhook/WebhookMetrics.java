@@ -17,15 +17,15 @@ final class WebhookMetrics {
             Duration.ofSeconds(25)};
     private static final int HIGHEST_CODE = 600;
 
-    /** How a call ended. */
+    /** The outcome of a webhook call. */
     enum Outcome {
         ALLOWED(""),
         REFUSED("no_error"),
-        /** The webhook gave no usable answer. */
+        /** The call failed or the response was invalid. */
         FAILED("calling_webhook_error"),
-        /** The same, with {@code failurePolicy: Ignore}. */
+        /** The call failed, and {@code failurePolicy} is {@code Ignore}. */
         IGNORED(""),
-        /** It was not asked: its match conditions are not met. */
+        /** The webhook was not called because its match conditions were not met. */
         SKIPPED("");
 
         private final String errorType;
@@ -46,10 +46,10 @@ final class WebhookMetrics {
     }
 
     /**
-     * A call has ended.
+     * Records a webhook call.
      *
-     * @param mutating whether the webhook may change objects
-     * @param code what the write was answered because of it, 200 if it may go on
+     * @param mutating whether it is a mutating webhook
+     * @param code the resulting HTTP status; 200 if the request was allowed
      */
     void called(String webhook, boolean mutating, Operation operation, Outcome outcome, int code, long nanos) {
         if (outcome == Outcome.SKIPPED) {
