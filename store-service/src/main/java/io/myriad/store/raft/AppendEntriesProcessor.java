@@ -25,7 +25,7 @@ final class AppendEntriesProcessor extends NodeRequestProcessor<AppendEntriesReq
 
     private final LongPredicate refused;
 
-    /** @param refused whose entries are not taken */
+    /** @param refused tests whether entries from a member ID must be rejected */
     AppendEntriesProcessor(LongPredicate refused) {
         super(null, AppendEntriesResponse.getDefaultInstance());
         this.refused = refused;

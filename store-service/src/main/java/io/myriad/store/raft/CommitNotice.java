@@ -16,7 +16,7 @@ import io.myriad.store.raft.ReplicatedLog.Leadership;
  */
 final class CommitNotice {
 
-    /** Type of the message. Its body is term and index of the last committed entry. */
+    /** The message type. The body is the term and index of the last committed entry. */
     static final byte KIND = 9;
 
     private final NodeImpl node;
@@ -29,7 +29,10 @@ final class CommitNotice {
         this.transport = transport;
     }
 
-    /** Tells the others of the entry that was applied last, unless this member does not lead, or has more to send. */
+    /**
+     * Notifies the other members of the last applied entry. Does nothing if this member is not the leader or has more
+     * entries to send.
+     */
     void send(Leadership leadership, long term, long index) {
         if (!leadership.local() || leadership.term() != term || group.others().isEmpty() || lastIndex() != index) {
             return;
@@ -43,7 +46,7 @@ final class CommitNotice {
         }
     }
 
-    /** Takes what the leader said, behind the entries that came before it. On the event loop. */
+    /** Handles a commit notice from the leader, after the entries received before it. Called on the event loop. */
     void receive(byte[] body, Supplier<Leadership> leadership) {
         ByteBuffer newest = ByteBuffer.wrap(body);
         long term = newest.getLong();
@@ -53,16 +56,17 @@ final class CommitNotice {
 
     private void learn(long term, long index, Leadership leadership) {
         if (leadership.local() || leadership.term() != term || lastIndex() < index) {
-            return; // From an old leader, or for who has not got the entry yet and will learn it with that.
+            return; // The notice is from an old leader, or the entry has not arrived yet and will bring the commit index with it.
         }
-        // JRaft hears it as a heartbeat that says what comes before it, so that it checks what it always checks.
+        // Pass it to JRaft as an empty AppendEntries request after that entry, so that the usual log matching check
+        // applies.
         node.handleAppendEntriesRequest(AppendEntriesRequest.newBuilder().setGroupId(node.getGroupId())
                 .setServerId(RaftGroup.peerOf(leadership.leaderId()).toString())
                 .setPeerId(node.getNodeId().getPeerId().toString()).setTerm(term).setPrevLogIndex(index)
                 .setPrevLogTerm(term).setCommittedIndex(index).build(), null);
     }
 
-    /** Index of the last entry here, committed or not. */
+    /** Returns the index of the last entry in the local log, committed or not. */
     private long lastIndex() {
         try {
             return node.getLastLogIndex();

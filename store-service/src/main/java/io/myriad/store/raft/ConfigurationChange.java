@@ -8,19 +8,20 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next step from the current Raft configuration to the wanted one. Each step makes one kind of change. A learner
+ * The next step from the current Raft configuration to the desired one. Each step makes one kind of change. A learner
  * is not promoted in a single step: JRaft 1.4 would keep its replicator in learner mode and not count its
  * acknowledgements.
  *
- * @param voters who votes after the step
- * @param learners who gets the log without a vote after the step
+ * @param voters IDs of the voting members after the step
+ * @param learners IDs of the learners after the step
  */
 record ConfigurationChange(Set<Long> voters, Set<Long> learners) {
 
     /**
-     * The next step; null if there is none to take now.
+     * Returns the next step, or null if none is needed or possible now.
      *
-     * @param connected whether a member can be reached: one that cannot does not become a voter, since it would not catch up
+     * @param connected tests whether a member is reachable. An unreachable member is not made a voter, because it could
+     *         not catch up
      */
     static @Nullable ConfigurationChange next(ConfigurationChange now, Collection<Long> voters,
             Collection<Long> learners,

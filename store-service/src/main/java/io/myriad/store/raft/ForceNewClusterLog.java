@@ -27,7 +27,10 @@ import io.myriad.store.state.Command;
  */
 public final class ForceNewClusterLog {
 
-    /** Tells of which entries a state is the result: with the piece of it that another member sent, that can be more than the snapshot says. */
+    /**
+     * Returns the applied index of a member's state. It can be ahead of the snapshot's metadata if the state was
+     * received from another member.
+     */
     @FunctionalInterface
     public interface Progress {
         long appliedIndex(Path snapshot) throws IOException;
@@ -36,11 +39,11 @@ public final class ForceNewClusterLog {
     private ForceNewClusterLog() {}
 
     /**
-     * Rewrites a closed log so that this member is the only one of its group.
+     * Rewrites a closed log so that this member is the only one in its Raft group.
      *
-     * @param directory where log, votes and snapshots are
-     * @param command number of the operation that tells the state of it
-     * @param payload the operation's request
+     * @param directory the directory with the log, the vote and the snapshots
+     * @param command the command that removes the other members from the state machine
+     * @param payload the command's payload
      */
     public static void append(long self, Path directory, Progress progress, Command command, byte[] payload)
             throws IOException {
@@ -53,7 +56,7 @@ public final class ForceNewClusterLog {
                 applied = progress.appliedIndex(Path.of(reader.getPath()));
             }
         }
-        // A term of its own: no other log can have these entries.
+        // Use a new term, so that no other member's log can have entries with the same index and term.
         long term = RaftTerm.read(directory) + 1;
         RaftTerm.write(directory, term, RaftGroup.peerOf(self));
         byte[] operation = EntryFormat.pack(self, 0,
@@ -82,15 +85,18 @@ public final class ForceNewClusterLog {
         return snapshots.open();
     }
 
-    /** Whether the log goes on from the snapshot. A snapshot of another member may have come without the log having been emptied for it, which JRaft makes up for when it opens both. */
+    /**
+     * Whether the log continues from the snapshot. It may not if a snapshot was received from another member and the
+     * log was not reset yet; JRaft does that when it next opens both.
+     */
     private static boolean follows(SegmentedLogStorage log, LogId snapshot) {
         return log.getFirstLogIndex() > snapshot.getIndex()
                 || log.getTerm(snapshot.getIndex()) == snapshot.getTerm();
     }
 
     /**
-     * The configuration with this member, repeated until the index is past all entries that the state includes, because none
-     * of those may be replaced by another; then the operation.
+     * Returns the entries to append: the single-member configuration, then the operation. The configuration entry is
+     * repeated until it is past the applied index, so that the operation is not skipped as already applied.
      */
     private static List<LogEntry> entries(long self, long first, long applied, long term, byte[] operation) {
         List<LogEntry> entries = new ArrayList<>();

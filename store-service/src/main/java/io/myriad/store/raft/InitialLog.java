@@ -12,27 +12,28 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 
 /**
  * The log of a member that starts with existing data: a snapshot at index 1 of term 1, and no entries. All initial
- * members must start with the same data. Members that join later receive the snapshot, because nobody has that entry.
+ * members must start with the same data. Members that join later receive the snapshot, because no member has that
+ * entry.
  */
 public final class InitialLog {
 
-    /** Place of the entry that the initial state takes the place of, and its term. */
+    /** Index and term of the initial snapshot. */
     public static final long INDEX = 1;
     public static final long TERM = 1;
 
     private InitialLog() {}
 
     /**
-     * Makes the files of a log, in a directory that has none. They are not forced to disk.
+     * Creates the files of a log in a directory that has none. They are not synced to disk.
      *
-     * @param state the state at {@link #INDEX}; closed here
+     * @param state the state at {@link #INDEX}; this method closes it
      */
     public static void create(Path directory, List<Member> members, ReplicatedState.Snapshot state)
             throws IOException {
         try (state) {
             saveSnapshot(directory, members, state);
         }
-        // The next term is the first with a leader, so that no entry can be taken for the one that the state stands for.
+        // The first leader is elected in the next term, so no real entry has the snapshot's index and term.
         RaftTerm.write(directory, TERM, PeerId.emptyPeer());
     }
 

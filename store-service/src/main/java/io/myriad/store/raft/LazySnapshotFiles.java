@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LazySnapshotFiles extends SnapshotFileReader {
 
-    /** How long an answer waits for files that are about to be there; a member that has to ask again does so a second later. */
+    /**
+     * How long a request waits for the files to be written. After that the member is told to retry, which it does a
+     * second later.
+     */
     private static final long PATIENCE_MILLIS = 2000;
 
     private final Path directory;
@@ -33,7 +36,7 @@ final class LazySnapshotFiles extends SnapshotFileReader {
     private final SnapshotRateLimiter limiter;
     private @Nullable CompletableFuture<Void> fullState;
 
-    /** The files of an opened snapshot. */
+    /** Serves the files of an open snapshot. */
     LazySnapshotFiles(SnapshotReader snapshot, RaftOptions options, ReplicatedState state,
             SnapshotRateLimiter limiter) {
         super(snapshot.getPath(), null);

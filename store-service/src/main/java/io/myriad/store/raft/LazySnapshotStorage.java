@@ -25,7 +25,7 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
     private final SnapshotPolicy policy;
     private final SnapshotRateLimiter limiter;
     private @Nullable Endpoint address;
-    /** Whether a snapshot of another member is on its way. */
+    /** Whether a snapshot is being received from another member. */
     private volatile boolean receiving;
 
     LazySnapshotStorage(String uri, @Nullable String temporaryUri, RaftOptions options, ReplicatedState state,
@@ -53,7 +53,7 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
         if (opened == null) {
             return null;
         }
-        // Takes over the other's count of the directory's users: that one is not closed.
+        // The new reader takes over the opened reader's reference to the directory, so that one is not closed.
         Reader reader = new Reader(opened.getPath());
         return reader.init(null) ? reader : opened;
     }
@@ -65,7 +65,7 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
         return super.startToCopyFrom(uri, given);
     }
 
-    /** A snapshot that other members may ask for. */
+    /** A snapshot that other members can download. */
     private final class Reader extends LocalSnapshotReader {
         private long number;
 
@@ -73,7 +73,7 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
             super(LazySnapshotStorage.this, null, address, options, path);
         }
 
-        /** Called with a lock held that the leader needs for everything: nothing is read or written here. */
+        /** Called while the leader holds the node's lock, so it must not do any I/O. */
         @Override
         public String generateURIForCopy() {
             if (number == 0) {

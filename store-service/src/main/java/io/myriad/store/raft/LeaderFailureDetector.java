@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderFailureDetector {
 
-    /** Head start of each member over the next: enough for a vote that both have to sync to disk. */
+    /** Delay between the campaigns of successive members: long enough for a vote that both sides sync to disk. */
     private static final long TURN_MILLIS = 200;
-    /** The others have to notice, too. */
+    /** Delay before the first member campaigns, so that the others detect the failure too. */
     private static final long FIRST_TURN_MILLIS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
     private static final VarHandle LEADER_HEARD_MILLIS;
@@ -33,7 +33,7 @@ final class LeaderFailureDetector {
 
     static {
         try {
-            // JRaft has no other way to tell it that a leader is gone.
+            // JRaft has no API to report that the leader has failed.
             MethodHandles.Lookup node = MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup());
             LEADER_HEARD_MILLIS = node.findVarHandle(NodeImpl.class, "lastLeaderTimestamp", long.class);
             SEEK_ELECTION = node.findVirtual(NodeImpl.class, "handleElectionTimeout",
@@ -67,7 +67,7 @@ final class LeaderFailureDetector {
         }
     }
 
-    /** Has no effect if there is a new leader or an election in progress. */
+    /** Starts a pre-vote, unless there is a new leader or an election in progress. */
     private void seekElection() {
         try {
             SEEK_ELECTION.invokeExact(node);

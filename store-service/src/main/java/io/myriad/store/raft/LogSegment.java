@@ -15,7 +15,7 @@ import io.myriad.store.disk.OwnerOnly;
 /**
  * A log file: a header, then frames, then preallocated zeros, so that syncing a frame does not change the file size.
  *
- * <p>A frame is what was synced at once: magic, kind (with a checksum of kind and length in its upper three bytes),
+ * <p>A frame is the unit of one fsync: magic, kind (with a checksum of kind and length in its upper three bytes),
  * length and checksum of the payload, payload, padding to eight bytes. The last frame may be torn if the machine
  * stopped during the write. It was never acknowledged, so the log ends before it. As in etcd, a torn frame is
  * recognized by a sector that is still zero, because disks write whole sectors. Any other damage happened later, to
@@ -32,7 +32,7 @@ final class LogSegment implements AutoCloseable {
     private static final long FILE_MAGIC = 0x4D59524C4F470001L;
     private static final int FRAME_MAGIC = 0x4D46524D;
     private static final int SECTOR_BYTES = 512;
-    /** Zeros written ahead of the frames. A frame waits for them, half a millisecond for so many. */
+    /** Size of each preallocation of zeros. The frame that triggers it is delayed by about half a millisecond. */
     private static final int AHEAD_BYTES = 256 << 10;
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(AHEAD_BYTES).asReadOnlyBuffer();
 
@@ -50,14 +50,17 @@ final class LogSegment implements AutoCloseable {
         this.nextIndex = nextIndex;
     }
 
-    /** Receives frames in order; before them, as kind {@link #BEGIN}, the index that the segment begins with. */
+    /** Receives the frames of a segment in order, preceded by a {@link #BEGIN} frame with the segment's first index. */
     @FunctionalInterface
     interface FrameReader {
-        /** {@code payloadOffset} is the payload's place in the file. The payload may be used only during the call. */
+        /**
+         * Receives a frame. {@code payloadOffset} is the payload's offset in the file. The payload is valid only during
+         * the call.
+         */
         void frame(byte kind, ByteBuffer payload, long payloadOffset);
     }
 
-    /** Makes a segment whose first entry, if nothing is truncated, will be {@code nextIndex}. */
+    /** Creates a segment whose first entry will have the index {@code nextIndex}, unless the log is truncated first. */
     static LogSegment create(Path directory, long number, long nextIndex) throws IOException {
         Path path = directory.resolve(String.format("%016x.log", number));
         FileChannel channel = OwnerOnly.open(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
@@ -119,7 +122,7 @@ final class LogSegment implements AutoCloseable {
         return at;
     }
 
-    /** Whether the frame that should be here was not written to its end: a sector of it is still zero. */
+    /** Whether the frame at an offset is a torn write, that is, one of its sectors is still zero. */
     private static boolean isTorn(ByteBuffer content, int at) {
         if (content.getInt(at) != FRAME_MAGIC) {
             return false;
@@ -128,7 +131,8 @@ final class LogSegment implements AutoCloseable {
             return true; // the sector ended in the middle of the header
         }
         int length = content.getInt(at + 8);
-        // A length that was turned into a larger one would reach into the zeros behind the frame.
+        // Verify the length first: a corrupt, larger one would reach into the zeros after the frame and look like a
+        // torn write.
         if (length < 0 || length > content.limit() - at - FRAME_HEADER_BYTES
                 || content.getInt(at + 4) != checkedKind((byte) content.getInt(at + 4), length)) {
             return false;
@@ -182,9 +186,9 @@ final class LogSegment implements AutoCloseable {
     }
 
     /**
-     * Writes a frame at the end and returns the place of its payload. Not on disk before {@link #force}.
+     * Appends a frame and returns the file offset of its payload. It is not durable before {@link #force}.
      *
-     * @param frame room for the frame's header, then the payload, from 0 to its limit
+     * @param frame space for the frame header followed by the payload, from 0 to the buffer's limit
      */
     long append(byte kind, ByteBuffer frame) throws IOException {
         int length = frame.limit() - FRAME_HEADER_BYTES;
@@ -212,7 +216,7 @@ final class LogSegment implements AutoCloseable {
         allocated = target;
     }
 
-    /** Cuts off what follows the last valid frame, so that it is never taken for a frame. */
+    /** Discards the data after the last valid frame, so that it cannot be read as a frame later. */
     void clearTail() throws IOException {
         if (allocated > end) {
             channel.truncate(end);

@@ -17,8 +17,8 @@ import java.util.List;
 public record Member(long id, String name, List<String> peerUrls) {
 
     /**
-     * A member of an initial cluster. Its id is computed as etcd does: the first eight bytes of the SHA-1 of its sorted peer URLs and the cluster's token, so that every
-     * member finds the same one by itself.
+     * Returns a member of an initial cluster. As in etcd, its ID is the first eight bytes of the SHA-1 of its sorted
+     * peer URLs and the cluster token, so that all members compute the same ID independently.
      */
     public static Member initial(String name, List<String> peerUrls, String clusterToken) {
         List<String> sorted = peerUrls.stream().sorted().toList();
@@ -26,13 +26,16 @@ public record Member(long id, String name, List<String> peerUrls) {
                 name, sorted);
     }
 
-    /** The id of a member that joins a cluster at a time, in seconds: etcd's, whose clusters have no token by then. */
+    /**
+     * Returns the ID of a member that is added to a running cluster. As in etcd, it is derived from the peer URLs and
+     * the time, without the cluster token.
+     */
     public static long addedId(List<String> peerUrls, long unixSeconds) {
         return firstEightBytes((String.join("", peerUrls.stream().sorted().toList()) + unixSeconds)
                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The id of a cluster, from the ids of its initial members. */
+    /** Returns the cluster ID, which is derived from the IDs of the initial members. */
     public static long clusterId(List<Member> members) {
         long[] ids = members.stream().mapToLong(Member::id).map(id -> id ^ Long.MIN_VALUE).sorted()
                 .map(id -> id ^ Long.MIN_VALUE).toArray();

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the members of a cluster from outside, each at a peer URL. */
+/** Sends single requests to a member's peer URL from a process that has not joined the cluster. */
 public final class MemberQuery {
 
     private static final long ANYBODY = 1;
@@ -17,13 +17,13 @@ public final class MemberQuery {
 
     private MemberQuery() {}
 
-    /** Asks for the cluster's members without knowing the cluster, like etcd's {@code GET /members}. See {@link #ask}. */
+    /** Requests the member list without knowing the cluster ID, like etcd's {@code GET /members}. See {@link #ask}. */
     public static byte @Nullable [] members(InetSocketAddress address, @Nullable SslContext tls)
             throws InterruptedException {
         return ask(PeerTransport.UNKNOWN_CLUSTER, address, tls, PeerTransport.MEMBERS, new byte[0]);
     }
 
-    /** The answer of a member of this cluster; null if there was none. Blocks. */
+    /** Sends a request to a member of the given cluster and waits for the response; returns null if there is none. */
     public static byte @Nullable [] ask(long clusterId, InetSocketAddress address, @Nullable SslContext tls, byte kind,
             byte[] body) throws InterruptedException {
         CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();

@@ -21,21 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection between two members. A frame has a four-byte length, then kind, request number (4 bytes), message
- * number and message. The connecting side sends requests, the other side responds; requests are handled in order.
+ * A connection between two members. A frame has a four-byte length, then kind, request ID (4 bytes), message type and
+ * message. The connecting side sends requests, the other side responds; requests are handled in order.
  */
 final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
-    /** Largest frame: an append request with a full entry, or a chunk of a snapshot, and room. */
+    /** Maximum frame size: enough for an AppendEntries request with a full entry, or for a snapshot chunk. */
     static final int MAX_FRAME_BYTES = 16 << 20;
 
     static final int FRAME_HEADER_BYTES = 1 + 4 + 1;
     /**
-     * A connection on which nothing came for so long while an answer was waited for is closed, as etcd does: packets that were lost in a partition are sent again at
-     * intervals that double, so that an old connection may stay silent for minutes after the partition has ended.
+     * Read timeout while a response is outstanding. As in etcd, the connection is then closed: TCP retransmits with
+     * exponential backoff, so an old connection can stay silent for minutes after a partition has healed.
      */
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** How often it is looked which requests have waited for too long. */
+    /** Interval between checks for timed-out requests. */
     private static final long EXPIRY_MILLIS = 100;
     private static final byte REQUEST = 0;
     private static final byte RESPONSE = 1;
@@ -45,7 +45,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Channel channel;
     private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicInteger nextRequest = new AtomicInteger();
-    /** When something came, or the connection was made. The event loop. */
+    /** Time of the last read, or of connecting. Accessed on the event loop. */
     private long heardNanos = System.nanoTime();
     /** The only request type that the other side may send; 0: all. Used on the event loop. */
     private byte onlyKind;
@@ -58,7 +58,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         this.channel = channel;
     }
 
-    /** From now on only this is answered. The event loop. */
+    /** Restricts the other side to one request type. Called on the event loop. */
     void restrictTo(byte kind) {
         onlyKind = kind;
     }
@@ -75,7 +75,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         return String.valueOf(channel.remoteAddress());
     }
 
-    /** Sends a request; the callback comes once, on its executor. */
+    /** Sends a JRaft request. The callback is called once, on its executor. */
     void request(Object message, InvokeCallback callback, long timeoutMillis) {
         int number = nextRequest.getAndIncrement();
         pending.put(number, new Pending(callback, timeoutMillis,
@@ -106,7 +106,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Gives up requests that wait for too long. All at once, from time to time: a timer for each of them costs the event loop as much as the request. */
+    /**
+     * Fails the requests that have timed out. This runs periodically, because a timer per request would cost the event
+     * loop as much as the request itself.
+     */
     private void expire() {
         long now = System.nanoTime();
         pending.forEach((number, request) -> {
@@ -118,7 +121,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         });
     }
 
-    /** Asks one of the store's own requests; the response is null if there was none, and comes on an event loop. */
+    /**
+     * Sends one of the store's own requests. The callback runs on an event loop and receives null if there was no
+     * response.
+     */
     void ask(byte kind, byte[] body, Consumer<byte @Nullable []> answer, long timeoutMillis) {
         request(new PeerMessages.Call(kind, body), new InvokeCallback() {
             @Override
@@ -206,7 +212,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         context.close();
     }
 
-    /** The root cause of a failure. A rejected certificate has a useful message, but TLS wraps it in exceptions without one. */
+    /**
+     * The root cause of a failure. A rejected certificate has a useful message, but TLS wraps it in exceptions without
+     * one.
+     */
     static String reasonOf(Throwable failure) {
         Throwable first = failure;
         while (first.getCause() != null) {

@@ -11,8 +11,8 @@ import com.google.protobuf.Parser;
 import io.myriad.store.failpoint.Failpoint;
 
 /**
- * The messages that members exchange and their numbers on the wire: JRaft's and the store's own. Numbers never change
- * their meaning.
+ * The messages that members exchange, JRaft's and the store's own, and their type numbers on the wire. Type numbers
+ * never change their meaning.
  */
 final class PeerMessages {
 
@@ -41,7 +41,7 @@ final class PeerMessages {
 
     private PeerMessages() {}
 
-    /** A request from one member to another that is none of JRaft's. */
+    /** A request between members that belongs to the store and not to JRaft. */
     record Call(byte kind, byte[] body) {}
 
     /** The response to a {@link Call}. */
@@ -66,7 +66,7 @@ final class PeerMessages {
         return number;
     }
 
-    /** It is about to be sent, by a leader or by somebody else. */
+    /** Triggers the leader's or the follower's failpoint for a Raft message that is about to be sent. */
     static void hitFailpoint(Object message) {
         if (message instanceof RpcRequests.AppendEntriesRequest
                 || message instanceof RpcRequests.InstallSnapshotRequest) {

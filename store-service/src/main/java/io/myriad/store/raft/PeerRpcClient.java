@@ -42,16 +42,16 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public void shutdown() {
-        // The transport belongs to the member.
+        // The member owns the transport and closes it.
     }
 
-    /** Asked before votes and entries are sent. */
+    /** JRaft calls this before it sends votes and entries. */
     @Override
     public boolean checkConnection(Endpoint endpoint) {
         return checkConnection(endpoint, true);
     }
 
-    /** A connection that is being made counts: what is sent meanwhile waits for it. */
+    /** A pending connection counts as connected, because messages wait for it. */
     @Override
     public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
         PeerTransport own = transport;
@@ -71,7 +71,10 @@ final class PeerRpcClient implements RpcClient {
         replicators = replicatorGroup;
     }
 
-    /** JRaft only sends a ping like this, to a member it has no connection to, and holds the node's lock: an election would wait for the member that died. */
+    /**
+     * JRaft calls this only to ping a member that it has no connection to, and holds the node's lock meanwhile. It must
+     * not block, or an election would wait for a dead member.
+     */
     @Override
     public Object invokeSync(Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
             throws RemotingException {

@@ -12,12 +12,12 @@ import com.alipay.sofa.jraft.util.SPI;
 @SPI(priority = 10)
 public final class PeerRpcFactory implements RaftRpcFactory {
 
-    /** For JRaft. */
+    /** Called by JRaft's service loader. */
     public PeerRpcFactory() {}
 
     @Override
     public void registerProtobufSerializer(String className, Object... arguments) {
-        // Messages are numbered in PeerMessages.
+        // Not needed: PeerMessages encodes the messages.
     }
 
     @Override

@@ -62,13 +62,13 @@ import io.myriad.store.failpoint.Failpoint;
  */
 public final class PeerTransport implements AutoCloseable {
 
-    /** The one request that may be made by who does not know the cluster. */
+    /** The member list request, the only one allowed without the cluster ID. */
     public static final byte MEMBERS = 4;
 
     static final long UNKNOWN_CLUSTER = 0;
     private static final long GREETING = 0x4D59524941440001L;
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
-    /** The part of it in which a member's name is looked up. */
+    /** The part of the connect timeout that DNS resolution may take. */
     private static final int LOOKUP_TIMEOUT_MILLIS = 400;
     private static final int CLOSE_TIMEOUT_MILLIS = 1000;
     private static final int PROCESSOR_THREADS = 4;
@@ -84,10 +84,16 @@ public final class PeerTransport implements AutoCloseable {
             NioIoHandler.newFactory());
     private final ExecutorService processors = executor("store-peer-processor-", PROCESSOR_THREADS);
     private final ExecutorService entries = executor("store-peer-entries-", 1);
-    /** All of them: a loop that ends does not close what was accepted, and the other side would wait on it. */
+    /**
+     * All open channels. Stopping the event loop does not close accepted connections, and the peer would keep waiting
+     * on them.
+     */
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final Map<Endpoint, ChannelFuture> outgoing = new ConcurrentHashMap<>();
-    /** Members that have not refused a connection since the last one. */
+    /**
+     * Members whose last connection attempt was not refused. A refusal from one of them means that its process has
+     * ended.
+     */
     private final Set<Endpoint> reached = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, RpcProcessor<Object>> byRequest = new ConcurrentHashMap<>();
     private final List<Consumer<Endpoint>> connectListeners = new CopyOnWriteArrayList<>();
@@ -100,21 +106,21 @@ public final class PeerTransport implements AutoCloseable {
     private volatile @Nullable CallHandler calls;
     private volatile boolean closed;
 
-    /** Answers calls of other members; on an event loop. */
+    /** Handles the store's own requests from other members. Called on an event loop. */
     @FunctionalInterface
     interface CallHandler {
         void handle(byte kind, byte[] body, Consumer<byte[]> answer);
     }
 
     /**
-     * @param clientTls what to connect to other members with; null: plaintext
-     * @param from the local address to connect from; null: any
+     * @param clientTls TLS context for outgoing connections; null for plaintext
+     * @param from the local address to connect from; null for any
      */
     public PeerTransport(long clusterId, @Nullable SslContext clientTls, @Nullable InetAddress from) {
         this(clusterId, clientTls, from, InetAddress::getByName);
     }
 
-    /** @param lookup finds the addresses of members that are located by name */
+    /** @param lookup resolves the host names of members */
     PeerTransport(long clusterId, @Nullable SslContext clientTls, @Nullable InetAddress from,
             PeerAddresses.Lookup lookup) {
         this.names = new PeerAddresses(lookup, LOOKUP_TIMEOUT_MILLIS);
@@ -131,7 +137,10 @@ public final class PeerTransport implements AutoCloseable {
         return pool;
     }
 
-    /** Says where a member is. A connection to where it was before is closed. Members that were removed are not forgotten: the vote on their removal needs them. */
+    /**
+     * Sets a member's address, and closes any connection to its previous address. Addresses of removed members are
+     * kept, because committing the removal may need their votes.
+     */
     public void locate(long memberId, InetSocketAddress address) {
         Endpoint endpoint = RaftGroup.peerOf(memberId).getEndpoint();
         InetSocketAddress before = addresses.put(endpoint, address);
@@ -140,7 +149,7 @@ public final class PeerTransport implements AutoCloseable {
         }
     }
 
-    /** Whether there is a connection to a member; begins to connect otherwise. */
+    /** Whether there is a connection to a member. If not, this starts connecting. */
     public boolean isConnected(long memberId) {
         return connection(RaftGroup.peerOf(memberId).getEndpoint(), true) != null;
     }
@@ -179,7 +188,7 @@ public final class PeerTransport implements AutoCloseable {
         return connection;
     }
 
-    /** Reads the greeting of a connection that was accepted. */
+    /** Reads and checks the preamble of an accepted connection. */
     private final class GreetingReader extends ChannelInboundHandlerAdapter {
         private @Nullable ByteBuf received;
 
@@ -226,7 +235,7 @@ public final class PeerTransport implements AutoCloseable {
         }
     }
 
-    /** The connection to a member if there is one; begins to connect otherwise. */
+    /** Returns the connection to a member, or null if there is none. With {@code create}, it then starts connecting. */
     @Nullable
     PeerConnection connection(Endpoint endpoint, boolean connect) {
         ChannelFuture future = outgoing.get(endpoint);
@@ -240,7 +249,7 @@ public final class PeerTransport implements AutoCloseable {
         return future.isSuccess() ? future.channel().pipeline().get(PeerConnection.class) : null;
     }
 
-    /** Whether a connection to a member is being made. */
+    /** Whether a connection attempt to a member is in progress. */
     boolean isConnecting(Endpoint endpoint) {
         ChannelFuture future = outgoing.get(endpoint);
         return future != null && !future.isDone();
@@ -257,7 +266,7 @@ public final class PeerTransport implements AutoCloseable {
         }
     }
 
-    /** Connects if need be, and waits for it. Not for event loops. */
+    /** Returns the connection to a member, connecting and waiting if necessary. Must not be called on an event loop. */
     @Nullable
     PeerConnection awaitConnection(Endpoint endpoint) {
         PeerConnection existing = connection(endpoint, true);
@@ -304,7 +313,7 @@ public final class PeerTransport implements AutoCloseable {
                     reached.add(endpoint);
                     channel.closeFuture().addListener(lost -> {
                         if (outgoing.get(endpoint) == connecting) {
-                            connection(endpoint, true); // and if that is refused, the member has ended
+                            connection(endpoint, true); // a refused reconnect shows that the member's process has ended
                         }
                     });
                 } else if (isRefusal(result.cause()) && reached.remove(endpoint)) {
@@ -385,7 +394,10 @@ public final class PeerTransport implements AutoCloseable {
         return request instanceof AppendEntriesRequest append && !isHeartbeat(append) ? entries : processors;
     }
 
-    /** JRaft also sends requests without entries to find out what a member has. They have data, although it is empty, and keep their place among entries. */
+    /**
+     * Whether a request is a heartbeat. JRaft's probes for a follower's log position have no entries either, but they
+     * have an empty data field and must stay in order with the entries.
+     */
     private static boolean isHeartbeat(AppendEntriesRequest request) {
         return request.getEntriesCount() == 0 && !request.hasData();
     }
@@ -436,7 +448,8 @@ public final class PeerTransport implements AutoCloseable {
     public void close() {
         closed = true;
         open.close().awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
-        // A closed channel has its port until its loop ends, and the next server may want it at once.
+        // Wait for the event loop: a closed channel holds its port until then, and a restarted server may bind it
+        // immediately.
         loop.shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
         processors.shutdown();
         entries.shutdown();

@@ -13,13 +13,14 @@ import io.myriad.store.state.Reply;
 /**
  * An operation to be replicated.
  *
- * @param command what the operation does
- * @param payload the request; not modified
- * @param decoded the payload as a key operation, so that this member does not decode it again; null if it is none
- * @param origin runs the completion; null: the apply thread does
+ * @param command the type of the operation
+ * @param payload the encoded request; not modified
+ * @param decoded the payload as a key operation, so that this member does not decode it again; null for other
+ *         operations
+ * @param origin the executor for the completion; null to run it on the apply thread
  * @param urgent whether it is still accepted when the queue is full, up to twice its size
- * @param abandoned whether the client has given up. Checked on any thread until the operation is in a log entry; it is
- *            then dropped and completed with an error
+ * @param abandoned whether the client has canceled the request. Checked on any thread until the operation is in a log
+ *         entry; an abandoned one is dropped and completed with an error
  * @param completion called once with the reply
  */
 public record Proposal(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Executor origin,

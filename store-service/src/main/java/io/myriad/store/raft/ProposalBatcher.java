@@ -28,9 +28,10 @@ import io.myriad.store.state.StoreError;
 /**
  * Batches proposals into log entries and completes them when their entry is applied.
  *
- * <p><b>Proposing.</b> Any thread proposes; one batcher thread packs waiting proposals into an entry. At most {@value
- * #MAX_ENTRIES_IN_FLIGHT} entries are in flight. The log's cost is per entry, so a small entry waits until those before it are
- * applied, as in Nagle's algorithm: the slower the log, the larger its entries. A single client never waits.
+ * <p><b>Proposing.</b> Any thread proposes; one batcher thread packs waiting proposals into an entry. At most
+ * {@value #MAX_ENTRIES_IN_FLIGHT} entries are in flight. The log's cost is per entry, so a small entry waits until
+ * those before it are applied, as in Nagle's algorithm: the slower the log, the larger its entries. A single client
+ * never waits.
  *
  * <p><b>Applying.</b> The apply thread unpacks entries ({@link Applier}). Proposals of this member are completed after
  * the batch is visible to readers, with one task per executor. If an entry is lost with its leader, its proposals fail
@@ -51,11 +52,11 @@ public final class ProposalBatcher implements AutoCloseable {
     static final int MAX_ENTRIES_IN_FLIGHT = 4;
     static final int MAX_OPERATIONS_PER_ENTRY = 512;
     static final int MAX_ENTRY_BYTES = 1 << 20;
-    /** An entry with so many operations, or bytes, does not wait for those before it. */
+    /** An entry with at least this many operations or bytes is sent without waiting for earlier entries. */
     static final int LARGE_ENTRY_OPERATIONS = MAX_OPERATIONS_PER_ENTRY / 4;
     static final int LARGE_ENTRY_BYTES = MAX_ENTRY_BYTES / 4;
     private static final long REJECTED_RETRY_NANOS = 20_000_000L;
-    /** How often to check whether held proposals may continue. */
+    /** Interval between checks whether paused proposals may continue. */
     private static final long HELD_NANOS = 1_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
@@ -78,7 +79,7 @@ public final class ProposalBatcher implements AutoCloseable {
     /** Entries accepted by leaders of earlier terms are either applied here or lost. */
     private volatile long settledTerm;
     private volatile boolean parked;
-    private volatile boolean gathering; // the batcher waits with a small entry
+    private volatile boolean gathering; // whether the batcher is delaying a small entry to collect more proposals
     private volatile boolean closed;
     private long nextBatchId;
 
@@ -88,7 +89,7 @@ public final class ProposalBatcher implements AutoCloseable {
         final long deadlineNanos;
         volatile List<Proposal> proposals;
         volatile byte[] entry;
-        /** The term of the leader that may have accepted it; 0: none has. */
+        /** The term of the leader that may have accepted the entry; 0 if no leader has. */
         private volatile long takenInTerm;
         private boolean holdsSlot = true;
         private boolean givenUp;
@@ -109,7 +110,10 @@ public final class ProposalBatcher implements AutoCloseable {
             }
         }
 
-        /** Sends it, unless its proposals have already failed: a late write could overtake what their clients did next. */
+        /**
+         * Appends the entry, unless its proposals have already failed: a late write could overtake their clients' next
+         * requests.
+         */
         synchronized void append(Consumer<ReplicatedLog.Outcome> callback) {
             if (!givenUp) {
                 takenInTerm = log.leadership().term();
@@ -117,7 +121,7 @@ public final class ProposalBatcher implements AutoCloseable {
             }
         }
 
-        /** Whether only the leader of an earlier term can have accepted it. */
+        /** Whether the entry can only have been accepted by the leader of an earlier term. */
         boolean isFromBefore(long term) {
             long taken = takenInTerm;
             return taken != 0 && taken < term;
@@ -137,9 +141,9 @@ public final class ProposalBatcher implements AutoCloseable {
     }
 
     /**
-     * @param memberId this member
+     * @param memberId the ID of this member
      * @param firstBatchId first batch number of this process; must be greater than any used before
-     * @param windowNanos how long a small entry waits at most for those before it
+     * @param windowNanos maximum time that a small entry waits for earlier entries
      * @param timeoutNanos timeout of a proposal
      */
     public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog log, long windowNanos, long timeoutNanos,
@@ -171,17 +175,20 @@ public final class ProposalBatcher implements AutoCloseable {
         batcher.start();
     }
 
-    /** Sets who is told if the thread ends with an exception or error, after which no write is proposed. Before {@link #start}. */
+    /**
+     * Sets a listener for an exception or error that ends the batcher thread, after which no write is proposed. Must be
+     * called before {@link #start}.
+     */
     public void onFailure(Consumer<Throwable> listener) {
         batcher.setUncaughtExceptionHandler((thread, failure) -> listener.accept(failure));
     }
 
-    /** Total time that proposals were held. */
+    /** Returns the total time for which proposing was paused. */
     public long heldNanos() {
         return heldNanos.sum();
     }
 
-    /** Operations that are queued or in flight. */
+    /** Returns the number of operations that are queued or in flight. */
     public int pendingOperations() {
         int count = waiting.size();
         for (Batch batch : pending.values()) {
@@ -190,7 +197,7 @@ public final class ProposalBatcher implements AutoCloseable {
         return count;
     }
 
-    /** Operations that failed. */
+    /** Returns the number of failed operations. */
     public long failedOperations() {
         return failedOperations.sum();
     }
@@ -234,7 +241,10 @@ public final class ProposalBatcher implements AutoCloseable {
         failWaiting(StoreError.STOPPED);
     }
 
-    /** Sends one entry if there are proposals and a free slot. Does not block. For tests that do not call {@link #start}. */
+    /**
+     * Sends one entry if there are proposals and a free slot. Does not block. For tests that do not call
+     * {@link #start}.
+     */
     public boolean doWork() {
         if (closed || waiting.isEmpty() || !slots.tryAcquire()) {
             return false;
@@ -306,7 +316,7 @@ public final class ProposalBatcher implements AutoCloseable {
                     batch.takenInTerm = 0;
                     retryLater(batch);
                 }
-                // It may still be applied, but must not block further entries.
+                // The entry may still be applied, but must not block further entries.
                 case UNKNOWN -> batch.releaseSlot();
             }
         });
@@ -351,9 +361,9 @@ public final class ProposalBatcher implements AutoCloseable {
     }
 
     /**
-     * Waits until everything that a new leader has from earlier terms is applied here. Proposals still missing then fail
-     * at the next {@link #expire}. By then a former leader that is alive has had time to reject entries, and they were
-     * retried with the new one.
+     * Waits until everything that a new leader has from earlier terms is applied here. Proposals still missing then
+     * fail at the next {@link #expire}. By then a former leader that is alive has had time to reject entries, and they
+     * were retried with the new one.
      */
     private void settle(long term) {
         log.readIndex(error -> {

@@ -14,7 +14,7 @@ final class ProposalQueue {
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong payloadBytes = new AtomicLong();
 
-    /** @param capacity how many proposals may wait; twice as many with urgent ones */
+    /** @param capacity maximum number of waiting proposals; urgent ones are accepted up to twice this number */
     ProposalQueue(int capacity) {
         this.capacity = capacity;
     }

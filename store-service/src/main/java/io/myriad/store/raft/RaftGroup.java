@@ -54,7 +54,7 @@ public final class RaftGroup {
     private ConfigurationChange now() {
         Configuration configuration = node.getCurrentConf();
         if (configuration == null) {
-            return new ConfigurationChange(Set.of(), Set.of()); // the log is just being opened
+            return new ConfigurationChange(Set.of(), Set.of()); // the log is still being opened
         }
         return new ConfigurationChange(ids(configuration.listPeers()), ids(configuration.listLearners()));
     }
@@ -75,14 +75,14 @@ public final class RaftGroup {
         return now().voters().contains(id);
     }
 
-    /** Number of voters with a lower ID than a member, not counting the one that has failed. */
+    /** Returns the number of voters with an ID lower than {@code id}, not counting the failed member {@code gone}. */
     long votersBefore(long id, long gone) {
         return now().voters().stream().filter(voter -> voter < id && voter != gone).count();
     }
 
     /**
-     * Whether a member is no longer in the Raft configuration and no change in progress needs its vote. Only valid on the
-     * leader: when it starts to lead, any earlier change has been committed.
+     * Whether a member is no longer in the Raft configuration and no change in progress needs its vote. Only valid on
+     * the leader: when it starts to lead, any earlier change has been committed.
      */
     public synchronized boolean isWithout(long id) {
         ConfigurationChange now = now();
@@ -151,8 +151,8 @@ public final class RaftGroup {
      * learner, nor when it is promoted, until the term changes. If all voters but the leader were promoted that way, no
      * one would replace a failed leader.
      *
-     * <p>JRaft checks for a silent leader only once per one or two election timeouts, so it takes up to three to detect a
-     * failure. This checks more often.
+     * <p>JRaft checks for a silent leader only once per one or two election timeouts, so it takes up to three to detect
+     * a failure. This checks more often.
      */
     public void watchLeader() {
         if (!isVoter(self)) {

@@ -20,7 +20,7 @@ final class RaftTerm {
         return logDirectory.resolve(JRaftLog.META_DIRECTORY).resolve(FILE);
     }
 
-    /** The newest term that the member knows of; 0 if it knows of none. */
+    /** Returns the member's current term, or 0 if none is stored. */
     static long read(Path logDirectory) throws IOException {
         try {
             StablePBMeta meta = new ProtoBufFile(file(logDirectory).toString()).load();
@@ -30,7 +30,7 @@ final class RaftTerm {
         }
     }
 
-    /** Writes the term and for whom the member has voted in it, forced to disk. */
+    /** Writes the term and the member's vote in it, and syncs them to disk. */
     static void write(Path logDirectory, long term, PeerId vote) throws IOException {
         Path file = file(logDirectory);
         Files.createDirectories(file.getParent());

@@ -13,18 +13,21 @@ import io.myriad.flags.InvalidFlagException;
  */
 public record RaftTiming(int electionMillis, int heartbeatMillis) {
 
-    /** As etcd's. */
+    /** etcd's defaults. */
     public static final RaftTiming STANDARD = new RaftTiming(1000, 100);
 
     private static final int MAX_ELECTION_MILLIS = 50_000;
     private static final int REQUEST_MILLIS = 5000;
 
-    /** A request that is not answered after this long is given up, as etcd: 5 s and two election timeouts. */
+    /** Returns the request timeout. As in etcd, it is 5 s plus two election timeouts. */
     public long requestTimeoutNanos() {
         return TimeUnit.MILLISECONDS.toNanos(REQUEST_MILLIS + 2L * electionMillis);
     }
 
-    /** The rule and its text are etcd's. A short election timeout alone makes heartbeats come more often, where etcd wants both flags. */
+    /**
+     * Reads the flags, with etcd's validation and error text. Unlike etcd, a short election timeout also shortens the
+     * default heartbeat interval.
+     */
     static RaftTiming of(Flags flags) {
         int election = flags.integer("--election-timeout", 10, MAX_ELECTION_MILLIS);
         int heartbeat = flags.integer("--heartbeat-interval", 1, MAX_ELECTION_MILLIS);

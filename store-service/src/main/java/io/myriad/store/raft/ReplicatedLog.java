@@ -14,15 +14,17 @@ public interface ReplicatedLog extends AutoCloseable {
 
     /** The outcome of an append. */
     enum Outcome {
-        /** The leader has accepted it. It will be applied unless the leader fails first. */
+        /** The leader has accepted the entry. It will be applied unless the leader fails first. */
         ACCEPTED,
-        /** It was not appended and never will be, because there is no leader or it is busy. It can be retried. */
+        /**
+         * The entry was not appended and never will be, because there is no leader or it is busy. It can be retried.
+         */
         REJECTED,
-        /** It may or may not be applied later. */
+        /** The entry may or may not be applied later. */
         UNKNOWN
     }
 
-    /** The current leader as known by this member. {@code leaderId} 0: none. */
+    /** The current leader as known by this member. {@code leaderId} is 0 if there is no leader. */
     record Leadership(long leaderId, long term, boolean local) {
         public static final Leadership NONE = new Leadership(0, 0, false);
 

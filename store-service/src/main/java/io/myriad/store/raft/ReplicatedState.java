@@ -16,7 +16,9 @@ public interface ReplicatedState {
     /** Captures the state for a snapshot. */
     Snapshot snapshot();
 
-    /** Adds the full state, which only other members need, to a snapshot directory written by this member. Any thread. */
+    /**
+     * Adds the full state, which only other members need, to a snapshot directory written by this member. Any thread.
+     */
     void addFullState(Path directory) throws IOException;
 
     /** Replaces the state with that of a snapshot directory. */
@@ -25,16 +27,19 @@ public interface ReplicatedState {
     /** Whether a member was removed, according to the state. Any thread. */
     boolean isRemoved(long memberId);
 
-    /** This member became leader; everything committed in earlier terms is applied. */
+    /** Called when this member has become the leader and has applied all entries committed in earlier terms. */
     void leading(long term);
 
-    /** This member is not the leader, or no longer. */
+    /** Called when this member is not, or is no longer, the leader. */
     void following();
 
-    /** The log has failed (for example, because of a full or failing disk): no more entries will be applied. Any thread. */
+    /**
+     * Called on any thread when the log has failed, for example because of a full or failing disk. No more entries will
+     * be applied.
+     */
     void failed(String reason);
 
-    /** A captured state. */
+    /** A state captured for a snapshot. */
     interface Snapshot extends AutoCloseable {
         /**
         * Writes the state, synced to disk, and returns the names of all files of the snapshot, including those that

@@ -16,7 +16,7 @@ final class SamplingSignal {
 
     private SamplingSignal() {}
 
-    /** Loads JRaft's node and gives the signal back to the JVM. */
+    /** Loads JRaft's node class and restores the JVM's signal handler. */
     static void keep() {
         try {
             Signal signal = new Signal(NAME);

@@ -51,7 +51,7 @@ import io.myriad.store.failpoint.Failpoint;
  */
 final class SegmentedLogStorage implements LogStorage {
 
-    /** A file is full when it has grown to this. */
+    /** Size at which a new segment file is started. */
     static final int SEGMENT_BYTES = 64 << 20;
 
     private static final int ENTRY_HEADER_BYTES = 8;
@@ -74,7 +74,7 @@ final class SegmentedLogStorage implements LogStorage {
     private int begin;
     private int count;
     private long firstIndex = 1;
-    /** While opening: which entries are configurations. */
+    /** Indexes of the configuration entries found while the log is opened. */
     private final List<Long> configurationIndexes = new ArrayList<>();
     private ByteBuffer buffer = ByteBuffer.allocateDirect(INITIAL_BUFFER_BYTES);
     private boolean broken;
@@ -85,8 +85,8 @@ final class SegmentedLogStorage implements LogStorage {
     }
 
     /**
-     * @param forceNanos told how long each force to disk took
-     * @param onProblem told why the files cannot be read or written, once each
+     * @param forceNanos receives the duration of each fsync
+     * @param onProblem receives the reason of each failure to read or write the files, once
      */
     SegmentedLogStorage(Path directory, boolean sync, LongConsumer forceNanos, Consumer<String> onProblem) {
         this.onProblem = onProblem;
@@ -133,7 +133,7 @@ final class SegmentedLogStorage implements LogStorage {
         for (int i = 0; i < files.size(); i++) {
             boolean last = i == files.size() - 1;
             if (last && i > 0 && Files.size(files.get(i)) < LogSegment.HEADER_BYTES) {
-                // The process ended while it made this file.
+                // The process crashed while creating this file.
                 Files.delete(files.get(i));
                 break;
             }
@@ -160,7 +160,7 @@ final class SegmentedLogStorage implements LogStorage {
         long index = payload.getLong();
         if (kind == LogSegment.BEGIN) {
             if (index != firstIndex + count) {
-                // The log was emptied before this file was made.
+                // The log was reset before this file was created.
                 firstIndex = index;
                 count = 0;
             }
@@ -217,7 +217,9 @@ final class SegmentedLogStorage implements LogStorage {
         return writtenBytes.get();
     }
 
-    /** Goes on in another file, so that the one before can be deleted as soon as its entries are not needed. Any thread. */
+    /**
+     * Starts a new segment, so that the current one can be deleted as soon as its entries are obsolete. Thread-safe.
+     */
     void beginFile() {
         changing.lock();
         lock.writeLock().lock();
@@ -400,7 +402,7 @@ final class SegmentedLogStorage implements LogStorage {
         }
     }
 
-    /** The buffer, positioned behind the room for the frame's header. */
+    /** Returns a buffer for a frame, positioned after the space for the frame header. */
     private ByteBuffer frame(int size) {
         if (buffer.capacity() < size || buffer.capacity() > KEPT_BUFFER_BYTES && size <= KEPT_BUFFER_BYTES) {
             buffer = ByteBuffer.allocateDirect(Math.max(size, INITIAL_BUFFER_BYTES));
@@ -448,7 +450,7 @@ final class SegmentedLogStorage implements LogStorage {
 
     private void deleteUnused() throws IOException {
         if (count == 0 && segments.getLast().nextIndex() != firstIndex) {
-            // After a restart the log has to begin at the right index.
+            // Start a new segment, whose header preserves the first index of the empty log across a restart.
             roll();
         }
         long oldest = count == 0 ? segments.getLast().number() : places[begin] >>> OFFSET_BITS;

@@ -21,7 +21,10 @@ import io.myriad.metrics.HeapShare;
 final class SnapshotPolicy {
 
     private static final long MAX_EVERY_BYTES = 256 << 20;
-    /** Values that no snapshot contains cannot be evicted; while one is being written, as many new ones can accumulate. */
+    /**
+     * Number of snapshot intervals whose values can be in memory at once: values that no snapshot contains cannot be
+     * evicted, and as many new ones can accumulate while one is written.
+     */
     private static final int SNAPSHOTS_IN_UNSAVED = 2;
     /** Maximum size of the log since the last snapshot that JRaft knows of. */
     private static final long MAX_KEPT_BYTES = 2L << 30;
@@ -54,7 +57,7 @@ final class SnapshotPolicy {
         this.logEntries = keptEntries;
     }
 
-    /** The log continues from a snapshot. */
+    /** Records that the state was loaded from a snapshot. */
     void loaded() {
         logEntries = 0;
         logBytes = 0;
@@ -72,14 +75,14 @@ final class SnapshotPolicy {
     /** Whether a snapshot is being written. */
     boolean isRunning() { return running; }
 
-    /** A snapshot begins. */
+    /** Records that a snapshot has started. */
     void begin() {
         running = true;
         entries = 0;
         bytes = 0;
     }
 
-    /** Whether to truncate the log for the snapshot that begins. */
+    /** Whether the log is to be truncated for the snapshot that is starting. */
     boolean releasesLog() {
         boolean releases = wanted
                 || !followed && (logBytes >= maxKeptBytes || logEntries >= keptEntries && transfers.get() == 0);
@@ -91,34 +94,34 @@ final class SnapshotPolicy {
         return releases;
     }
 
-    /** Truncate the log for the next snapshot, however few entries follow the last one. */
+    /** Requests that the next snapshot truncates the log, however few entries follow the last one. */
     void release() {
         wanted = true;
     }
 
     /**
-     * Another snapshot will follow the next one, perhaps without an entry in between. JRaft would skip the second if it
-     * knew of the first.
+     * Records that the next snapshot will be followed by another, possibly without an entry in between. The first is
+     * then not reported to JRaft, which would otherwise skip the second.
      */
     void follow() {
         followed = true;
     }
 
     /**
-     * Called also for one that JRaft was asked for and did not begin. It says nothing of that: for it nothing was applied since the last one while entries are in the first batch after it,
-     * which are all of them when a member replays its log.
+     * Records that a snapshot request has ended. Also called if JRaft silently skipped it, which it does while it
+     * applies the first batch of entries after the last snapshot; during a log replay that batch is the whole log.
      */
     void end() {
         running = false;
         wanted = false;
     }
 
-    /** A transfer to another member starts. */
+    /** Records that a snapshot transfer to another member has started. */
     void transferStarted() {
         transfers.incrementAndGet();
     }
 
-    /** The transfer has finished or failed. */
+    /** Records that a snapshot transfer has finished or failed. */
     void transferEnded() {
         transfers.decrementAndGet();
     }

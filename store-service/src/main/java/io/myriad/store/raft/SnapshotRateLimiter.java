@@ -14,12 +14,12 @@ final class SnapshotRateLimiter {
     private final long bytesPerSecond;
     private final AtomicLong freeNanos = new AtomicLong(System.nanoTime());
 
-    /** @param bytesPerSecond 0: as fast as it goes */
+    /** @param bytesPerSecond the rate limit; 0 for no limit */
     SnapshotRateLimiter(long bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Waits for the turn of a part that has so many bytes at most. */
+    /** Blocks until a chunk of at most this size may be sent. */
     void await(long bytes) {
         if (bytesPerSecond == 0) {
             return;
@@ -30,7 +30,7 @@ final class SnapshotRateLimiter {
         }
     }
 
-    /** Returns when a part may go that comes now. */
+    /** Reserves bandwidth for a chunk and returns the time at which it may be sent. */
     long take(long bytes, long nowNanos) {
         long nanos = (long) ((double) bytes / bytesPerSecond * SECOND_NANOS);
         return freeNanos.updateAndGet(free -> Math.max(free - nowNanos, 0) + nowNanos + nanos) - nanos;

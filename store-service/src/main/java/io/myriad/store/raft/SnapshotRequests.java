@@ -13,12 +13,12 @@ final class SnapshotRequests {
     private List<Runnable> waiting = new ArrayList<>();
     private boolean writing;
 
-    /** @param writer writes a snapshot, and runs what it is given when that has ended */
+    /** @param writer starts a snapshot and runs the given callback when it has ended */
     SnapshotRequests(Consumer<Runnable> writer) {
         this.writer = writer;
     }
 
-    /** @param done runs after a snapshot that was begun after this call */
+    /** @param done runs after a snapshot that was started after this call */
     void add(Runnable done) {
         synchronized (this) {
             if (writing) {

@@ -26,9 +26,15 @@ final class UnusedSegments implements AutoCloseable {
     static final String SUFFIX = ".unused";
 
     private static final int PIECE_BYTES = 256 << 10;
-    /** 64 MiB a second at most: faster than the log grows, and no piece keeps the disk busy for long. */
+    /**
+     * Pause between two truncations, which limits deletion to 64 MiB per second: faster than the log grows, without
+     * keeping the disk busy for long.
+     */
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1) / 256;
-    /** If more files than these wait they are deleted at once: then room counts for more. */
+    /**
+     * Maximum number of queued files. Further ones are deleted immediately, because disk space then matters more than
+     * latency.
+     */
     private static final int MAX_WAITING = 32;
     private static final long STOP_SECONDS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(UnusedSegments.class);
@@ -41,7 +47,7 @@ final class UnusedSegments implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Takes a file away, soon. */
+    /** Schedules a file for deletion. */
     void add(Path file) throws IOException {
         try {
             thread.execute(() -> dispose(file));
@@ -71,7 +77,7 @@ final class UnusedSegments implements AutoCloseable {
         }
     }
 
-    /** Remaining files are deleted after the next start. */
+    /** Stops deleting. Remaining files are deleted after the next start. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -19,7 +19,7 @@ public final class AlarmOperation {
 
     private AlarmOperation() {}
 
-    /** Applies a request that raises or takes back. */
+    /** Applies a request that activates or deactivates an alarm. */
     static Reply apply(Alarms alarms, byte[] payload, boolean byQuota, byte[] header) {
         AlarmRequest request = parse(payload);
         Alarms.Type type = Alarms.Type.of(request.getAlarmValue());
@@ -36,7 +36,7 @@ public final class AlarmOperation {
         };
     }
 
-    /** The alarms that a request asks for: those of a type, or all. */
+    /** Returns the active alarms of the request's type, or all if it has none. */
     public static List<Alarms.Alarm> matching(Alarms alarms, AlarmRequest request) {
         return alarms.all().stream()
                 .filter(alarm -> request.getAlarm() == AlarmType.NONE
@@ -44,7 +44,7 @@ public final class AlarmOperation {
                 .toList();
     }
 
-    /** An alarm as the protocol has it. */
+    /** Converts an alarm to its protobuf message. */
     public static AlarmMember message(Alarms.Alarm alarm) {
         return AlarmMember.newBuilder().setMemberID(alarm.memberId()).setAlarmValue(alarm.type().number()).build();
     }

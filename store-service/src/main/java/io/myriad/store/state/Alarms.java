@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active alarms of the cluster. Changed by the apply thread, read by any.
+ * The active alarms of the cluster. Modified by the apply thread; any thread may read.
  *
- * <p>An alarm raised by a quota is disarmed by its member when there is space again; as with etcd, one raised by a
- * client stays until a client disarms it.
+ * <p>An alarm raised by a quota is disarmed by its member when there is space again; as in etcd, one raised by a client
+ * stays until a client disarms it.
  */
 public final class Alarms {
 
-    /** Alarms that can be raised at a time: clients may name members that do not exist. */
+    /** Maximum number of active alarms. A limit is needed because clients may name members that do not exist. */
     public static final int MAX_ALARMS = 1000;
 
     private static final Comparator<Alarm> ORDER = Comparator.comparing(Alarm::type)
@@ -23,28 +23,28 @@ public final class Alarms {
 
     private volatile List<Alarm> raised = List.of();
 
-    /** Alarm types. Numbers are those of the protocol, in which 0 is none. */
+    /** Alarm types, as in etcd's {@code AlarmType}, where 0 is {@code NONE}. */
     public enum Type {
         NO_SPACE, CORRUPT;
 
         private static final Type[] VALUES = values();
 
-        /** The number of {@code AlarmType}. */
+        /** Returns the value of {@code AlarmType}. */
         public int number() {
             return ordinal() + 1;
         }
 
-        /** The type of a number, null if there is none. */
+        /** Returns the type for an {@code AlarmType} value, or null if there is none. */
         public static @Nullable Type of(int number) {
             return number < 1 || number > VALUES.length ? null : VALUES[number - 1];
         }
     }
 
     /**
-     * One alarm.
+     * An active alarm.
      *
-     * @param memberId whose it is
-     * @param byQuota whether a quota has raised it, and may take it back
+     * @param memberId the member that the alarm is about
+     * @param byQuota whether a quota check raised the alarm and may therefore disarm it
      */
     public record Alarm(long memberId, Type type, boolean byQuota) {
 
@@ -53,7 +53,7 @@ public final class Alarms {
         }
     }
 
-    /** All alarms, by type and member. */
+    /** Returns all alarms, ordered by type and member. */
     public List<Alarm> all() {
         return raised;
     }
@@ -64,7 +64,10 @@ public final class Alarms {
         return !current.isEmpty() && current.stream().anyMatch(alarm -> alarm.type == type);
     }
 
-    /** Raises an alarm; false if there are too many. One that is raised already becomes the client's if a client raises it again. */
+    /**
+     * Activates an alarm; returns false if there are too many. If a client raises an alarm that a quota has raised,
+     * only a client can disarm it afterwards.
+     */
     boolean raise(Alarm alarm) {
         List<Alarm> next = new ArrayList<>(raised);
         Alarm before = next.stream().filter(alarm::isSame).findFirst().orElse(null);
@@ -80,7 +83,7 @@ public final class Alarms {
         return true;
     }
 
-    /** Takes an alarm back; false if it was not raised. A quota takes back only what a quota has raised. */
+    /** Disarms an alarm; returns false if it was not active. A quota can disarm only alarms raised by a quota. */
     boolean lower(Alarm alarm) {
         List<Alarm> next = new ArrayList<>(raised);
         boolean lowered = next.removeIf(each -> each.isSame(alarm) && (each.byQuota || !alarm.byQuota));

@@ -34,7 +34,7 @@ final class AuthOperation {
 
     private AuthOperation() {}
 
-    /** The next state, or why there is none. */
+    /** The next state, or the error that rejects the request. */
     sealed interface Outcome {
         record Next(AuthState state) implements Outcome {}
 
@@ -71,7 +71,7 @@ final class AuthOperation {
 
     private static Outcome enable(AuthState state, byte[] secret) {
         if (state.enabled()) {
-            // A state that came from etcd has no secret until somebody asks for a token.
+            // A state imported from etcd has no token secret until the first token is requested.
             return new Outcome.Next(state.secret().isEmpty()
                     ? new AuthState(true, state.revision(), ByteString.copyFrom(secret), state.users(), state.roles())
                     : state);

@@ -9,14 +9,17 @@ import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.mvcc.KeyRange;
 
 /**
- * Decides what a user may do, with etcd's rules. Permissions are checked per key. Revoking or renewing a lease affects
- * its keys and requires write permission for all of them. Cluster-wide operations require the root role.
+ * Authorizes requests with etcd's rules. Permissions are checked per key. Revoking or renewing a lease affects its keys
+ * and requires write permission for all of them. Cluster-wide operations require the root role.
  */
 public final class AuthRules {
 
     private AuthRules() {}
 
-    /** The error of an operation on keys, null if it is permitted. Of a transaction both lists count, whatever its comparisons will say. */
+    /**
+     * Authorizes a key operation; returns the error, or null if it is permitted. Both branches of a transaction are
+     * checked, regardless of its comparisons.
+     */
     public static @Nullable StoreError check(AuthState auth, LeaseTable leases, Caller caller, Operation operation) {
         if (!auth.enabled()) {
             return null;
@@ -28,7 +31,7 @@ public final class AuthRules {
         return permits(auth.permissions(caller.name()), leases, operation) ? null : StoreError.PERMISSION_DENIED;
     }
 
-    /** The error of somebody who is to read keys. */
+    /** Authorizes reading a key range; returns the error, or null if it is permitted. */
     public static @Nullable StoreError checkRead(AuthState auth, Caller caller, KeyRange keys) {
         StoreError error = auth.checkCurrent(caller);
         return error != null || !auth.enabled() || auth.permissions(caller.name()).mayRead(keys)
@@ -38,7 +41,7 @@ public final class AuthRules {
 
     private static boolean permits(KeyPermissions permissions, LeaseTable leases, Operation operation) {
         if (permissions == KeyPermissions.ALL) {
-            return true; // without looking at what may be many keys
+            return true; // skips checking a lease's keys, of which there may be many
         }
         return switch (operation) {
             case Operation.Range range -> permissions.mayRead(range.query().keys());
@@ -62,12 +65,12 @@ public final class AuthRules {
                 && (put.lease() == 0 || all(leases.get(put.lease()), permissions::mayWrite));
     }
 
-    /** The error of somebody who is to write all keys of a lease. A lease that does not exist has none. */
+    /** Checks that the caller may write all keys of a lease; returns the error or null. A missing lease has no keys. */
     public static @Nullable StoreError checkLeaseWrite(AuthState auth, LeaseTable leases, Caller caller, long lease) {
         return checkLease(auth, leases, caller, lease, true);
     }
 
-    /** The error of somebody who is to read all keys of a lease. */
+    /** Checks that the caller may read all keys of a lease; returns the error or null. */
     public static @Nullable StoreError checkLeaseRead(AuthState auth, LeaseTable leases, Caller caller, long lease) {
         return checkLease(auth, leases, caller, lease, false);
     }
@@ -97,7 +100,9 @@ public final class AuthRules {
         return true;
     }
 
-    /** The error of a replicated operation that somebody proposed, null if it is permitted. The apply thread. */
+    /**
+     * Authorizes a replicated operation for the user who proposed it; returns the error or null. For the apply thread.
+     */
     static @Nullable StoreError check(AuthState auth, LeaseTable leases, Authorized authorized,
             @Nullable Operation decoded) {
         Caller caller = authorized.caller();

@@ -27,21 +27,21 @@ import io.myriad.store.api.auth.User;
 public record AuthState(boolean enabled, long revision, ByteString secret, SortedMap<String, Account> users,
         SortedMap<String, Role> roles, Map<String, KeyPermissions> cache) {
 
-    /** The user and the role that may do everything. */
+    /** The name of the superuser and of its role. */
     public static final String ROOT = "root";
 
     /** Authentication is disabled and there are no users. */
     public static final AuthState EMPTY = new AuthState(false, 1, ByteString.EMPTY, new TreeMap<>(), new TreeMap<>());
 
     /**
-     * A user.
+     * A user account.
      *
-     * @param user with the hash of the password
-     * @param since the revision since which the password is what it is; tokens that were made before are void
+     * @param user the user, including the password hash
+     * @param since the auth revision of the last password change; tokens issued before it are invalid
      */
     public record Account(User user, long since) {
 
-        /** Without the hash of the password. */
+        /** Omits the password hash. */
         @Override
         public String toString() {
             return user.getName().toStringUtf8() + user.getRolesList();
@@ -51,20 +51,20 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
             return user.getRolesList().contains(role);
         }
 
-        /** Whether the user can be let in by a certificate only. */
+        /** Whether the user has no password and can authenticate only with a client certificate. */
         public boolean hasNoPassword() {
             return user.getOptions().getNoPassword();
         }
     }
 
-    /** Without the secret. */
+    /** Omits the token secret. */
     @Override
     public String toString() {
         return (enabled ? "enabled" : "disabled") + ", revision " + revision + ", " + users.size() + " users, "
                 + roles.size() + " roles";
     }
 
-    /** A state whose permissions are not computed yet. */
+    /** Creates a state with an empty permission cache. */
     public AuthState(boolean enabled, long revision, ByteString secret, SortedMap<String, Account> users,
             SortedMap<String, Role> roles) {
         this(enabled, revision, secret, users, roles, new ConcurrentHashMap<>());
@@ -75,13 +75,13 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
         return users.get(user);
     }
 
-    /** Names of the roles of a user; none if there is no such user. */
+    /** Returns the names of a user's roles; empty if the user does not exist. */
     public List<String> rolesOf(String user) {
         Account account = users.get(user);
         return account == null ? List.of() : account.user.getRolesList();
     }
 
-    /** The error of a caller that is not a user; null if it is one, or if authentication is disabled. */
+    /** Returns an error unless the caller is an existing user or authentication is disabled; otherwise null. */
     public @Nullable StoreError checkUser(Caller caller) {
         if (!enabled) {
             return null;
@@ -92,7 +92,7 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
         return users.containsKey(caller.name()) ? null : StoreError.PERMISSION_DENIED;
     }
 
-    /** The error of somebody who is to have the role of root. */
+    /** Returns an error unless the caller has the root role or authentication is disabled; otherwise null. */
     public @Nullable StoreError checkRoot(Caller caller) {
         StoreError error = checkUser(caller);
         return error != null || !enabled || rolesOf(caller.name()).contains(ROOT)
@@ -100,7 +100,10 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
                 : StoreError.PERMISSION_DENIED;
     }
 
-    /** The error of somebody who says who he is by what he learnt at an older revision, or is no user. */
+    /**
+     * Returns an error if the caller is not an existing user or was authenticated at an older auth revision; otherwise,
+     * or if authentication is disabled, null.
+     */
     @Nullable
     StoreError checkCurrent(Caller caller) {
         if (!enabled) {
@@ -115,7 +118,7 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
         return users.containsKey(caller.name()) ? null : StoreError.PERMISSION_DENIED;
     }
 
-    /** The key permissions of a user. Computed once. */
+    /** Returns the key permissions of a user. The result is cached. */
     KeyPermissions permissions(String user) {
         KeyPermissions known = cache.get(user);
         if (known != null) {
@@ -136,7 +139,10 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
         return java.util.Objects.requireNonNull(roles.get(name));
     }
 
-    /** The permissions of a role as clients see them, null if there is no such role. That root may do everything is not written down anywhere. */
+    /**
+     * Returns the permissions of a role as reported to clients, or null if the role does not exist. The root role's
+     * full access is implicit and not stored.
+     */
     public @Nullable List<Permission> permissionsOf(String role) {
         Role found = roles.get(role);
         if (found == null) {

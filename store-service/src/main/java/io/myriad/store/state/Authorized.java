@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.codec.MalformedException;
 
 /**
- * An operation with the user that proposed it, so that every member checks its permission at the same place in the
- * log. Encoded as auth revision (8 bytes), length of the name (4), the name in UTF-8, number of the command (1),
- * payload; big-endian.
+ * An operation with the user that proposed it, so that every member authorizes it at the same log index. Encoded as
+ * auth revision (8 bytes), length of the name (4), the name in UTF-8, command number (1), payload; big-endian.
  */
 public record Authorized(Caller caller, Command command, byte[] payload) {
 
@@ -38,7 +37,7 @@ public record Authorized(Caller caller, Command command, byte[] payload) {
         return new Authorized(new Caller(new String(name, StandardCharsets.UTF_8), revision), command, payload);
     }
 
-    /** The operation on keys that it is. */
+    /** Returns the wrapped key operation, decoding the payload unless {@code decoded} is given. */
     Operation operation(@Nullable Operation decoded) {
         return decoded != null ? decoded : OperationDecoder.operation(command, payload);
     }

@@ -59,7 +59,7 @@ final class BlockingValueSource implements ValueSource {
         }
     }
 
-    /** Waits briefly; returns whether waiting has been ended. */
+    /** Waits briefly; returns whether {@link #end} has been called. */
     private boolean hasEnded() {
         try {
             return ended.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -69,7 +69,7 @@ final class BlockingValueSource implements ValueSource {
         }
     }
 
-    /** Ends the waiting. */
+    /** Makes current and future reads fail instead of waiting for the value store. */
     void end() {
         ended.countDown();
     }

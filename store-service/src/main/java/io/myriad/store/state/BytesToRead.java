@@ -11,7 +11,10 @@ final class BytesToRead {
 
     private BytesToRead() {}
 
-    /** Bytes of key-values that would have to be read. Of a transaction's two lists the one that needs more counts, whatever its comparisons say. */
+    /**
+     * Returns the size of the evicted key-values that an operation would read. For a transaction this is the larger of
+     * its two branches, regardless of its comparisons.
+     */
     static long of(Operation operation, StoreView view) {
         return switch (operation) {
             case Operation.Range range -> view.bytesToRead(range.query());
@@ -24,7 +27,7 @@ final class BytesToRead {
         };
     }
 
-    /** The same for operations that all happen. */
+    /** Returns the total size of the evicted key-values that a list of operations would read. */
     static long of(List<Operation> operations, StoreView view) {
         long bytes = 0;
         for (Operation operation : operations) {

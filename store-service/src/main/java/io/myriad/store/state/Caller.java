@@ -8,6 +8,6 @@ package io.myriad.store.state;
  */
 public record Caller(String name, long authRevision) {
 
-    /** Somebody who has not said who he is. */
+    /** An unauthenticated caller. */
     public static final Caller NOBODY = new Caller("", 0);
 }

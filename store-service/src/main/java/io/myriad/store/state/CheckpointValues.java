@@ -23,32 +23,32 @@ import io.myriad.store.value.ValueStoreUnavailableException;
  */
 interface CheckpointValues {
 
-    /** Puts a version's entry. */
+    /** Writes the entry of a version. */
     void put(PageTransaction transaction, long modRevision, int subRevision, byte[] keyValue, boolean tombstone)
             throws IOException;
 
     /** Flushes the values to the value store. To be called before the transaction commits. */
     void flush() throws IOException;
 
-    /** The file does not refer to versions any more. */
+    /** Deletes the values of versions that the page file no longer refers to. */
     void deleted(RemovedVersions versions);
 
-    /** The file has got another state. */
+    /** Deletes the values that only the old state refers to, after the page file's state was replaced. */
     void replaced(PageReader before, PageReader after) throws IOException;
 
-    /** The file holds no state: no value belongs to anything. */
+    /** Deletes all values. Called when the page file holds no state. */
     void clear() throws IOException;
 
     /** See {@link ExternalValues#hasLostValues}. */
     boolean hasLostValues();
 
-    /** Whether entries may be read that only refer to values. */
+    /** Whether entries that refer to values in a value store can be read. */
     boolean knowReferences();
 
-    /** Whole key-values; null for versions that are not there. */
+    /** Reads full key-values; an element is null if its version does not exist. */
     byte[][] read(PageReader file, long[] modRevisions, int[] subRevisions) throws IOException;
 
-    /** Values are in the page file. */
+    /** Stores all values in the page file. */
     final class InFile implements CheckpointValues {
         private static final int BUFFER_BYTES = 64 << 10;
 
@@ -99,7 +99,7 @@ interface CheckpointValues {
         }
     }
 
-    /** Values that are long enough are in a value store. */
+    /** Stores long values in the value store and short ones in the page file. */
     final class Elsewhere implements CheckpointValues {
         private static final Logger LOG = LoggerFactory.getLogger(CheckpointValues.class);
 
@@ -107,7 +107,10 @@ interface CheckpointValues {
         private final InFile file = new InFile();
         private final ByteBuffer buffer = ByteBuffer.allocate(InFile.BUFFER_BYTES);
         private RemovedVersions toDelete = new RemovedVersions();
-        /** Compaction could free space there, but only after a checkpoint, which includes new values. */
+        /**
+         * Whether the value store is full, so that values go to the page file. Compaction can free space there only
+         * after a checkpoint, so checkpoints must not fail meanwhile.
+         */
         private boolean full;
 
         Elsewhere(ExternalValues values) {

@@ -12,7 +12,10 @@ public enum Command {
     /** The proposer fills in the lease ID. */
     LEASE_GRANT(5),
     LEASE_REVOKE(6),
-    /** A leader revokes an expired lease: a LeaseRevokeRequest with the leader's term in field 2. Valid only in that term. */
+    /**
+     * A leader revokes an expired lease: a LeaseRevokeRequest with the leader's term in field 2. Valid only in that
+     * term.
+     */
     LEASE_EXPIRE(7),
     /** A member publishes its client URLs: a {@code Member} with ID and client URLs. */
     MEMBER_PUBLISH(8),
@@ -42,11 +45,13 @@ public enum Command {
     MEMBER_REMOVE(25),
     MEMBER_UPDATE(26),
     MEMBER_PROMOTE(27),
-    /** A leader checkpoints the remaining times of leases: a {@link LeaseCheckpoint}, valid only in the leader's term. */
+    /**
+     * A leader checkpoints the remaining times of leases: a {@link LeaseCheckpoint}, valid only in the leader's term.
+     */
     LEASE_CHECKPOINT(28),
     /**
-     * Removes all other members ({@code --force-new-cluster}). The payload is the {@code Member} that stays, used if it is
-     * not in the list.
+     * Removes all other members ({@code --force-new-cluster}). The payload is the {@code Member} that stays, used if it
+     * is not in the list.
      */
     FORCE_NEW_CLUSTER(29);
 

@@ -12,7 +12,10 @@ final class Comparisons {
 
     private Comparisons() {}
 
-    /** Whether a comparison holds for every key of its range. No key at all compares as a key-value of zeros, except that its value compares as false. */
+    /**
+     * Whether a comparison holds for every key of its range. An empty range compares as a key-value with all fields
+     * zero, except that a value comparison is false.
+     */
     static boolean holds(Operation.Comparison comparison, ReadView view) {
         if (comparison.keys().isSingle()) {
             KeyVersion version = view.get(comparison.keys().from());
@@ -22,7 +25,8 @@ final class Comparisons {
         if (result.size() == 0) {
             return holdsForAbsent(comparison);
         }
-        // All members have to compare, so that there may be more values than memory has room for is no reason to refuse.
+        // Every member must evaluate the comparison, so values are read in batches instead of failing on the memory
+        // limit.
         Iterable<KeyVersion> versions = comparison.field() == Operation.Comparison.Field.VALUE
                 ? result.whole()
                 : Arrays.asList(result.versions()).subList(0, result.size());

@@ -9,9 +9,9 @@ package io.myriad.store.state;
  */
 public record DatabaseSize(long fileBytes, long usedBytes, long keyValueBytes) {
 
-    /** Approximate size when the file contains key-values of another total size. */
+    /** Estimates the database size once the file holds key-values of the given total size. */
     DatabaseSize with(long laterBytes) {
-        // Values in a value store are not in the file, and count.
+        // Values in a value store count toward the size although they are not in the file.
         long laterUsed = Math.max(laterBytes, usedBytes + laterBytes - keyValueBytes);
         return new DatabaseSize(Math.max(fileBytes, laterUsed), laterUsed, laterBytes);
     }

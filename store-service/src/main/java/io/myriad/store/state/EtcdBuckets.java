@@ -31,7 +31,7 @@ final class EtcdBuckets {
     static final String STORAGE_VERSION = "storageVersion";
     static final String TERM = "term";
 
-    /** The files whose content this is; a file of a newer minor version may hold what is not known here. */
+    /** The etcd storage version that is written. Files with a newer minor version may contain unknown data. */
     static final int MAJOR_VERSION = 3;
     static final int MINOR_VERSION = 7;
     static final String VERSION = MAJOR_VERSION + "." + MINOR_VERSION + ".0";
@@ -42,9 +42,9 @@ final class EtcdBuckets {
     private EtcdBuckets() {}
 
     /**
-     * The key of a version.
+     * The key of a version in etcd's {@code key} bucket.
      *
-     * @param sub place within the revision
+     * @param sub the sub-revision
      */
     record Revision(long main, int sub, boolean tombstone) {
 

@@ -11,13 +11,13 @@ import io.myriad.store.api.Member;
 /**
  * The cluster metadata in an etcd database. Restoring a snapshot replaces these members by those of the new cluster.
  *
- * @param appliedIndex place in the log of the last entry that the state is the result of
+ * @param appliedIndex index of the last applied Raft entry (etcd's consistent index)
  * @param appliedTerm term of that entry
- * @param membership who belongs to it
+ * @param membership the members of the cluster
  */
 record EtcdCluster(long appliedIndex, long appliedTerm, Membership membership) {
 
-    /** Members in JSON by their ids in hexadecimal. */
+    /** Returns the members as JSON, keyed by their hexadecimal IDs. */
     SortedMap<String, byte[]> members() {
         SortedMap<String, byte[]> members = new TreeMap<>();
         membership.list().forEach(member -> members.put(Long.toHexString(member.getID()),

@@ -31,11 +31,11 @@ public final class EtcdExport implements AutoCloseable {
     private final EtcdCluster cluster;
 
     /**
-     * Takes the machine's state as it is. The apply thread, or any that keeps it waiting.
+     * Captures the state machine's current state. Must be called on the apply thread, or while that thread is blocked.
      *
-     * @param appliedIndex place in the log of the last entry that the state is the result of
+     * @param appliedIndex index of the last applied Raft entry
      * @param appliedTerm term of that entry
-     * @param members of the cluster, as far as they are known
+     * @param members the known members of the cluster
      */
     public EtcdExport(StoreMachine machine, long appliedIndex, long appliedTerm, Membership members) {
         this.cluster = new EtcdCluster(appliedIndex, appliedTerm, members);
@@ -71,7 +71,7 @@ public final class EtcdExport implements AutoCloseable {
         out.put(key.getBytes(UTF_8), value);
     }
 
-    /** Of a deletion etcd keeps the key only. */
+    /** Returns the bucket value of a version. For a tombstone etcd stores only the key. */
     private static byte[] valueOf(KeyVersion version) {
         if (!version.isTombstone()) {
             return version.keyValue();

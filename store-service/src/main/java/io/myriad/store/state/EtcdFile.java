@@ -19,12 +19,12 @@ record EtcdFile(Path path, long databaseBytes) {
     private static final int SECTOR_BYTES = 512;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** The digest that is sent behind a database. */
+    /** Algorithm of the digest that is appended to a snapshot. */
     static final String ALGORITHM = "SHA-256";
 
     static final int HASH_BYTES = 32;
 
-    /** Looks at a file, and checks its hash if it has one. */
+    /** Inspects a database file and verifies its hash if it has one. */
     static EtcdFile open(Path path) throws IOException {
         long size = Files.size(path);
         if (size == 0) {

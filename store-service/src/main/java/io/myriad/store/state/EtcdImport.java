@@ -43,7 +43,10 @@ final class EtcdImport {
     private final BoltReader database;
     private final StateExport.Sink entries;
     private final Set<Long> leases = new HashSet<>();
-    /** Keys whose newest version so far belongs to a lease that is not there, with the lease; of a sound database few at a time. */
+    /**
+     * Keys whose newest version so far is attached to a missing lease, with the lease ID. In a valid database these are
+     * few, and none remain at the end.
+     */
     private final Map<ByteString, Long> withoutLease = new HashMap<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
@@ -53,9 +56,10 @@ final class EtcdImport {
     }
 
     /**
-     * Hands over the entries of the state that a file holds, in no order; they count only when this returns. When the file cannot be used the message says what is wrong with it.
+     * Reads a database file and passes its state to the sink as page file entries, in no particular order. They are
+     * valid only if this returns normally; otherwise the exception says what is wrong with the file.
      *
-     * @param room asked for what they will take in a page file
+     * @param room checks that there is enough disk space for the entries
      */
     static void read(Path path, StateCheckpoint.Room room, StateExport.Sink entries) throws IOException {
         EtcdFile file = EtcdFile.open(path);
@@ -100,7 +104,7 @@ final class EtcdImport {
         return bytes;
     }
 
-    /** Before 3.6 none was written. */
+    /** Checks the storage version. etcd before 3.6 did not write one. */
     private static void checkVersion(byte @Nullable [] stored) throws IOException {
         if (stored == null) {
             return;
@@ -158,7 +162,7 @@ final class EtcdImport {
                         || keyValue.getCreateRevision() <= 0 || keyValue.getVersion() <= 0)) {
             throw new IOException("invalid key-value at revision " + revision.main() + "." + revision.sub());
         }
-        // In the order of the fields, and a deletion with its revision, as watchers receive it.
+        // Re-encode with fields in order, and give a tombstone its mod revision, as watchers receive it.
         byte[] bytes = revision.tombstone()
                 ? KeyValue.newBuilder().setKey(keyValue.getKey()).setModRevision(revision.main()).build().toByteArray()
                 : keyValue.toByteArray();
@@ -202,7 +206,8 @@ final class EtcdImport {
             roles.put(role.getName().toStringUtf8(), role);
         });
         boolean counts = enabled.length == 1 && enabled[0] == 1;
-        // Without a secret, which the members agree on when they have a leader: one that could be told from the file would be none.
+        // The token secret is left empty, because one derived from the file would not be secret. The members agree on
+        // one once they have a leader.
         return new AuthState(counts, revision, ByteString.EMPTY, users, roles);
     }
 }

@@ -30,7 +30,7 @@ final class KeyOperations {
         this.counts = counts;
     }
 
-    /** Why a put cannot be done; null if it can. */
+    /** Validates a put against the current state; returns the error, or null if it can be applied. */
     @Nullable
     StoreError check(Operation.Put put, ReadView view) {
         if (put.lease() != 0 && leases.get(put.lease()) == null) {
@@ -41,7 +41,7 @@ final class KeyOperations {
                 : null;
     }
 
-    /** Returns the version before. */
+    /** Applies a put and returns the key's previous version, or null. */
     @Nullable
     KeyVersion put(Operation.Put put, WriteView write) {
         counts.puts().increment();
@@ -55,7 +55,7 @@ final class KeyOperations {
         return before;
     }
 
-    /** Returns the versions before, with null behind the last. */
+    /** Deletes a key range and returns the previous versions, up to the array's first null. */
     KeyVersion[] delete(KeyRange keys, WriteView write) {
         counts.deletes().increment();
         KeyVersion[] deleted = write.deleteRange(keys);
@@ -69,7 +69,7 @@ final class KeyOperations {
         return deleted;
     }
 
-    /** Why a transaction cannot be done; null if it can. */
+    /** Validates a transaction against the current state; returns the error, or null if it can be applied. */
     @Nullable
     StoreError check(TxnPlan plan, ReadView view) {
         int nested = 0;
@@ -88,7 +88,7 @@ final class KeyOperations {
         return null;
     }
 
-    /** @param write null in a transaction that only reads */
+    /** @param write null for a read-only transaction */
     List<Responses.TxnPart> execute(TxnPlan plan, ReadView view, @Nullable WriteView write) {
         if (plan.operations().size() > 1) {
             counts.transactions().increment();
@@ -101,7 +101,7 @@ final class KeyOperations {
                     counts.ranges().increment();
                     RangeResult result = view.range(range.query());
                     if (result.status() != RevisionStatus.AVAILABLE) {
-                        // It was when the plan was checked.
+                        // The revision was available when the plan was validated, so it was compacted since.
                         throw new CompactedException("what a transaction reads");
                     }
                     parts.add(new Responses.TxnPart(1,

@@ -11,19 +11,19 @@ import io.myriad.store.api.auth.Permission;
 import io.myriad.store.mvcc.KeyRange;
 
 /**
- * The keys that a user may read and write, as ranges in key order without overlaps. A request is permitted if the
- * ranges together cover all its keys: {@code [a, c)} and {@code [c, e)} permit {@code [b, d)}.
+ * The keys that a user may read and write, as sorted, non-overlapping ranges. A request is permitted if the ranges
+ * together cover all its keys: {@code [a, c)} and {@code [c, e)} permit {@code [b, d)}.
  */
 final class KeyPermissions {
 
-    /** Everything. */
+    /** Permits reading and writing all keys. */
     static final KeyPermissions ALL = new KeyPermissions(List.of(new Range(new byte[0], null)),
             List.of(new Range(new byte[0], null)));
 
     private final List<Range> readable;
     private final List<Range> writable;
 
-    /** From a key on, up to another; null: without end. */
+    /** The keys from {@code from} (inclusive) to {@code to} (exclusive); a null {@code to} means unbounded. */
     private record Range(byte[] from, byte @Nullable [] to) {
 
         static Range of(byte[] key, byte[] rangeEnd) {

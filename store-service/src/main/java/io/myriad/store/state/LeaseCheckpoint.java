@@ -34,7 +34,7 @@ public record LeaseCheckpoint(long term, List<RemainingTime> leases) {
         return new LeaseCheckpoint(term, leases);
     }
 
-    /** The payload of the operation. */
+    /** Encodes the checkpoint as an operation's payload. */
     public byte[] payload() {
         List<byte[]> parts = new ArrayList<>(leases.size());
         int length = Wire.varintFieldSize(term);

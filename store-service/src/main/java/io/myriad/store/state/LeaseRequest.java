@@ -4,7 +4,7 @@ import io.myriad.api.codec.WireReader;
 import io.myriad.store.wire.Wire;
 import io.myriad.store.wire.WireMessage;
 
-/** The first two numbers of a lease request: TTL and ID of a grant, or ID (and term) of a revocation. */
+/** The first two varint fields of a lease request: TTL and ID of a grant, or ID (and term) of a revocation. */
 public record LeaseRequest(long first, long second) {
 
     static LeaseRequest read(byte[] payload) {
@@ -22,7 +22,7 @@ public record LeaseRequest(long first, long second) {
         return new LeaseRequest(first, second);
     }
 
-    /** The payload of an operation. */
+    /** Encodes the request as an operation's payload. */
     public byte[] payload() {
         byte[] bytes = new byte[Wire.varintFieldSize(first) + Wire.varintFieldSize(second)];
         Wire.putVarintField(bytes, Wire.putVarintField(bytes, 0, 1, first), 2, second);

@@ -30,7 +30,7 @@ import io.myriad.store.api.Member;
  */
 public record Membership(boolean known, SortedMap<Long, Member> members, SortedSet<Long> removed) {
 
-    /** Before anything is known. */
+    /** The membership before the initial members have been applied. */
     public static final Membership UNKNOWN = new Membership(false, new TreeMap<>(Long::compareUnsigned),
             new TreeSet<>(Long::compareUnsigned));
 
@@ -40,22 +40,22 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
         removed = Collections.unmodifiableSortedSet(removed);
     }
 
-    /** The member of a number; null if there is none. */
+    /** Returns the member with an ID, or null if there is none. */
     public @Nullable Member get(long id) {
         return members.get(id);
     }
 
-    /** All members, by number. */
+    /** Returns all members, ordered by ID. */
     public List<Member> list() {
         return List.copyOf(members.values());
     }
 
-    /** Members whose vote counts. */
+    /** Returns the voting members. */
     public List<Member> voters() {
         return matching(member -> !member.getIsLearner());
     }
 
-    /** Members that get the log and have no vote. */
+    /** Returns the learners, which replicate the log but do not vote. */
     public List<Member> learners() {
         return matching(Member::getIsLearner);
     }
@@ -64,13 +64,16 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
         return members.values().stream().filter(condition).toList();
     }
 
-    /** Whether a number is that of a learner. */
+    /** Whether the member with an ID is a learner. */
     public boolean isLearner(long id) {
         Member member = members.get(id);
         return member != null && member.getIsLearner();
     }
 
-    /** This, with the members that the cluster was made of, unless they are known. What members said of themselves stays. */
+    /**
+     * Returns a copy with the initial members, unless they are already set. Attributes that members have published are
+     * kept.
+     */
     public Membership begin(Collection<Member> initial) {
         if (known) {
             return this;
@@ -83,14 +86,17 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
         return new Membership(true, next, removed);
     }
 
-    /** This, with a member in place of the one with the same number. */
+    /** Returns a copy with a member added, or replacing the one with the same ID. */
     Membership with(Member member) {
         SortedMap<Long, Member> next = new TreeMap<>(members);
         next.put(member.getID(), member);
         return new Membership(known, next, removed);
     }
 
-    /** This, with what a member says of itself; nothing if it was removed. */
+    /**
+     * Returns a copy with the attributes (name and client URLs) that a member has published; unchanged if it was
+     * removed.
+     */
     Membership withAttributesOf(Member said) {
         Member member = members.get(said.getID());
         return removed.contains(said.getID()) || known && member == null
@@ -103,7 +109,7 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
                 .build();
     }
 
-    /** This without a member. */
+    /** Returns a copy in which a member is removed. */
     public Membership without(long id) {
         SortedMap<Long, Member> next = new TreeMap<>(members);
         next.remove(id);
@@ -122,7 +128,7 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
                 .with(members.getOrDefault(id, survivor).toBuilder().setIsLearner(false).build());
     }
 
-    /** As it is kept on disk: whether it is known, the members, and who was removed. */
+    /** Encodes the membership for storage: the {@code known} flag, the members, and the removed IDs. */
     public byte[] toBytes() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
@@ -139,12 +145,12 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
                 out.writeLong(id);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // not in memory
+            throw new UncheckedIOException(e); // cannot happen with an in-memory stream
         }
         return bytes.toByteArray();
     }
 
-    /** What {@link #toBytes} wrote. */
+    /** Decodes the output of {@link #toBytes}. */
     public static Membership read(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         boolean known = in.readBoolean();

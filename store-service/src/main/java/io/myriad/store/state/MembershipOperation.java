@@ -22,14 +22,17 @@ public final class MembershipOperation {
 
     private MembershipOperation() {}
 
-    /** The next state, or why there is none. */
+    /** The next membership, or the error that rejects the change. */
     sealed interface Outcome {
         record Next(Membership state) implements Outcome {}
 
         record Refused(StoreError error) implements Outcome {}
     }
 
-    /** The payload that adds a member. How many learners there may be is in it, so that all members decide alike. */
+    /**
+     * Encodes the payload that adds a member. It includes the learner limit, so that all members reach the same
+     * decision.
+     */
     public static byte[] addition(Member member, int maxLearners) {
         byte[] message = member.toByteArray();
         return ByteBuffer.allocate(Integer.BYTES + message.length).putInt(maxLearners).put(message).array();

@@ -9,7 +9,7 @@ import io.myriad.store.mvcc.Slice;
 /** A decoded request on keys. Parts of it may be slices of the request's bytes. */
 public sealed interface Operation {
 
-    /** Whether the operation may put a key, in any case of its comparisons. */
+    /** Whether the operation may put a key, in either branch of a transaction. */
     default boolean mayPut() {
         return switch (this) {
             case Put put -> true;
@@ -21,7 +21,7 @@ public sealed interface Operation {
         };
     }
 
-    /** The same change, without reads that only the reply needs. It fails in the same cases. */
+    /** Returns an equivalent operation without the reads that only the reply needs. It fails in the same cases. */
     default Operation unanswered() {
         return switch (this) {
             case Range range -> new Range(range.query().anyKey(), range.serializable(), range.sortValid());
@@ -51,13 +51,13 @@ public sealed interface Operation {
     /** A transaction: evaluates comparisons, then executes one of two lists of operations. */
     record Txn(List<Comparison> comparisons, List<Operation> success, List<Operation> failure) implements Operation {
 
-        /** Whether both lists hold nothing but ranges. */
+        /** Whether both branches contain only ranges. */
         public boolean isReadOnly() {
             return success.stream().allMatch(Range.class::isInstance)
                     && failure.stream().allMatch(Range.class::isInstance);
         }
 
-        /** Whether both lists hold nothing but serializable ranges. */
+        /** Whether both branches contain only serializable ranges. */
         public boolean isSerializable() {
             return success.stream().allMatch(Txn::isSerializable) && failure.stream().allMatch(Txn::isSerializable);
         }
@@ -67,20 +67,20 @@ public sealed interface Operation {
         }
     }
 
-    /** An empty operation of a transaction. */
+    /** A {@code RequestOp} of a transaction that has no request set. */
     record Empty() implements Operation {}
 
     /** One comparison of a transaction: true when it holds for every key of the range. */
     record Comparison(Outcome outcome, Field field, KeyRange keys, long number, Slice value) {
 
-        /** Numbers are those of the protocol. */
+        /** The comparison operator. Ordinals match {@code Compare.CompareResult}. */
         public enum Outcome {
             EQUAL, GREATER, LESS, NOT_EQUAL;
 
             static final Outcome[] VALUES = values();
         }
 
-        /** Numbers are those of the protocol. */
+        /** The field to compare. Ordinals match {@code Compare.CompareTarget}. */
         public enum Field {
             VERSION, CREATE, MOD, VALUE, LEASE;
 

@@ -5,14 +5,10 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Counts the key operations of this member, including those in transactions. Thread-safe.
  *
- * @param puts
- *            keys written
- * @param deletes
- *            ranges deleted
- * @param ranges
- *            ranges read
- * @param transactions
- *            transactions of more than one operation, which alone etcd counts as such
+ * @param puts keys written
+ * @param deletes ranges deleted
+ * @param ranges ranges read
+ * @param transactions transactions with more than one operation; etcd counts only those
  */
 public record OperationCounts(LongAdder puts, LongAdder deletes, LongAdder ranges, LongAdder transactions) {
     OperationCounts() {

@@ -15,7 +15,10 @@ import io.myriad.store.mvcc.Slice;
  */
 public final class OperationDecoder {
 
-    /** Transactions within transactions, at most. Guards the stack: the limit on operations alone allows some hundred levels. */
+    /**
+     * Maximum nesting depth of transactions. It protects the stack: the limit on operations alone allows several
+     * hundred levels.
+     */
     static final int MAX_DEPTH = 130;
 
     private static final byte[] EMPTY = new byte[0];
@@ -24,7 +27,7 @@ public final class OperationDecoder {
 
     private OperationDecoder() {}
 
-    /** The operation on keys that a command's payload is. */
+    /** Decodes the payload of a command as a key operation. */
     static Operation operation(Command command, byte[] payload) {
         return switch (command) {
             case PUT -> put(payload);
@@ -188,7 +191,7 @@ public final class OperationDecoder {
         if (outcome < 0 || outcome >= outcomes.length || target < 0 || target >= fields.length) {
             throw new MalformedException("unknown comparison " + outcome + " of " + target);
         }
-        // A value given for another field than the one compared counts as absent, as with etcd's union.
+        // As with etcd's target_union, a value given for a field other than the compare target is ignored.
         boolean matches = given == target + 4;
         return new Operation.Comparison(outcomes[(int) outcome], fields[(int) target], KeyRange.ofRequest(key, end),
                 matches ? number : 0,

@@ -19,7 +19,7 @@ public final class OperationRules {
 
     private OperationRules() {}
 
-    /** The error of a request, null if it is valid. */
+    /** Validates a request; returns the error, or null if it is valid. */
     public static @Nullable StoreError check(Operation operation, int maxTxnOperations) {
         return switch (operation) {
             case Operation.Range range -> checkRange(range);
@@ -30,7 +30,7 @@ public final class OperationRules {
         };
     }
 
-    /** The error of a range that is to be streamed, null if it is valid. */
+    /** Validates a RangeStream request; returns the error, or null if it is valid. */
     public static @Nullable StoreError checkStream(Operation.Range range) {
         StoreError error = checkRange(range);
         if (error != null) {
@@ -70,7 +70,9 @@ public final class OperationRules {
         return collect(txn.success()) == null || collect(txn.failure()) == null ? StoreError.DUPLICATE_KEY : null;
     }
 
-    /** One operation cannot overlap with itself; this is what Kubernetes sends. */
+    /**
+     * Whether a branch needs no overlap check because it has a single operation, as the transactions of Kubernetes do.
+     */
     private static boolean isTrivial(List<Operation> operations) {
         return operations.isEmpty() || operations.size() == 1 && !(operations.getFirst() instanceof Operation.Txn);
     }
@@ -109,11 +111,14 @@ public final class OperationRules {
         }
     }
 
-    /** What a list of operations changes, null if two of them that can both happen put the same key, or one puts what another deletes. */
+    /**
+     * Collects the keys that a branch modifies. Returns null if two operations that can both run put the same key, or
+     * if one puts a key that another deletes.
+     */
     private static @Nullable Changes collect(List<Operation> operations) {
         Changes changes = new Changes(new HashSet<>(), new ArrayList<>());
         for (Operation operation : operations) {
-            // etcd compares with the range end as it was sent, so what ends in \0 lies before everything.
+            // etcd compares the literal range end, so an unbounded delete (range end \0) overlaps no key.
             if (operation instanceof Operation.DeleteRange delete && !delete.keys().isUnbounded()) {
                 changes.deletes.add(delete.keys());
             }
@@ -140,7 +145,7 @@ public final class OperationRules {
         if (success == null || failure == null) {
             return false;
         }
-        // Success and failure exclude each other, so a key that both put is put once.
+        // Only one branch runs, so both may put the same key.
         Set<ByteBuffer> puts = new HashSet<>(success.puts);
         puts.addAll(failure.puts);
         if (!Collections.disjoint(outer.puts, puts) || puts.stream().anyMatch(outer::deletes)) {

@@ -9,7 +9,7 @@ import java.util.List;
 /** The versions that compaction removed since the last checkpoint, twelve bytes each. Not thread-safe. */
 final class RemovedVersions {
 
-    /** Bounds the memory for sorting. */
+    /** Number of versions sorted at a time, which bounds the memory for sorting. */
     private static final int SORTED_AT_ONCE = 1 << 18;
 
     private long[] revisions = new long[64];
@@ -38,8 +38,8 @@ final class RemovedVersions {
     }
 
     /**
-     * Hands over the versions, {@value #SORTED_AT_ONCE} at a time in the order of their revisions. The page file has the
-     * same order, so a page that loses several versions is written once.
+     * Passes the versions to the sink in batches of {@value #SORTED_AT_ONCE}, each sorted by revision. The page file
+     * has the same order, so a page that loses several versions is written once.
      */
     void forEach(Sink sink) throws IOException {
         for (int from = 0; from < size; from += SORTED_AT_ONCE) {

@@ -25,7 +25,7 @@ public final class ResponseHeader {
         return bytes;
     }
 
-    /** The header of an operation within a transaction: the revision alone. */
+    /** The header of a response within a transaction, which has only the revision. */
     static byte[] innerField(long revision) {
         int size = Wire.varintFieldSize(revision);
         byte[] bytes = new byte[Wire.bytesFieldSize(size)];

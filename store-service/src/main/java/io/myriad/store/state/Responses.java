@@ -20,7 +20,7 @@ public final class Responses {
 
     private Responses() {}
 
-    /** A {@code RangeResponse}. {@code header} is a whole header field, or empty. */
+    /** Encodes a {@code RangeResponse}. {@code header} is a complete header field, or empty. */
     public static WireMessage range(byte[] header, RangeResult result, boolean keysOnly, boolean leaseWithKeys) {
         WireMessage.Builder response = new WireMessage.Builder(result.size() + 1).fields(header);
         for (int i = 0; i < result.size(); i++) {
@@ -30,14 +30,14 @@ public final class Responses {
         return response.varint(3, result.more() ? 1 : 0).varint(4, result.count()).build();
     }
 
-    /** A {@code PutResponse}. */
+    /** Encodes a {@code PutResponse}. */
     public static WireMessage put(byte[] header, @Nullable KeyVersion previous) {
         return previous == null
                 ? WireMessage.of(header)
                 : new WireMessage.Builder(2).fields(header).bytes(KEY_VALUES_FIELD, previous.keyValue()).build();
     }
 
-    /** A {@code DeleteRangeResponse}. {@code deleted} is filled up to its first null, and given away. */
+    /** Encodes a {@code DeleteRangeResponse}. {@code deleted} ends at its first null, and may be modified. */
     public static WireMessage deleteRange(byte[] header, KeyVersion[] deleted, boolean previous) {
         int count = 0;
         while (count < deleted.length && deleted[count] != null) {
@@ -54,7 +54,7 @@ public final class Responses {
         return response.build();
     }
 
-    /** A {@code TxnResponse}; each response is named by its field in {@code ResponseOp}. */
+    /** Encodes a {@code TxnResponse} from the responses of its operations. */
     static WireMessage txn(byte[] header, boolean succeeded, List<TxnPart> parts) {
         WireMessage.Builder response = new WireMessage.Builder(parts.size() + 1).fields(header)
                 .varint(2, succeeded ? 1 : 0);
@@ -64,11 +64,11 @@ public final class Responses {
         return response.build();
     }
 
-    /** A response that is a header alone. */
+    /** Encodes a response that has only a header. */
     public static WireMessage headerOnly(byte[] header) {
         return WireMessage.of(header);
     }
 
-    /** One response of a transaction: its field in {@code ResponseOp} and what it holds. */
+    /** The response to one operation of a transaction, with its field number in {@code ResponseOp}. */
     record TxnPart(int field, WireMessage message) {}
 }

@@ -18,44 +18,53 @@ import io.myriad.store.page.PageTransaction;
 import io.myriad.store.value.ExternalValues;
 
 /**
- * Writes the state machine's state to a page file, incrementally: what was written and what compaction removed since
- * the last checkpoint.
+ * Writes the state machine's state to a page file incrementally: the versions written, and those removed by compaction,
+ * since the last checkpoint.
  *
  * <p>{@link #capture} is cheap and runs on the apply thread. {@link Captured#write} may run on any thread, one at a
- * time, while the machine continues. Meanwhile versions that no checkpoint contains stay in the history ({@link
- * #keptRevision}), and removed versions are recorded. The whole state is written if the file does not contain an
- * earlier state of this machine: the first time, and after a write with an unknown outcome.
+ * time, while the machine continues. Meanwhile versions that no checkpoint contains stay in the history
+ * ({@link #keptRevision}), and removed versions are recorded. The whole state is written if the file does not contain
+ * an earlier state of this machine: the first time, and after a write with an unknown outcome.
  *
- * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and {@link #moveTail}; everything else but
- * {@link Captured#write} is for the apply thread. Captures do not overlap.
+ * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and {@link #moveTail}; all other methods
+ * except {@link Captured#write} are for the apply thread. Captures must not overlap.
  */
 public final class StateCheckpoint implements AutoCloseable {
 
-    /** Below this part of the file in use it is sparse, in percent. */
+    /** The file counts as fragmented if less than this percentage of it is in use. */
     private static final int DENSE_PERCENT = 75;
-    /** A checkpoint leaves the disk to the log until so much was written since that it would fall behind. */
+    /**
+     * A checkpoint's writes are throttled in favour of the Raft log until the store has grown by this much since the
+     * capture.
+     */
     private static final long PATIENT_BYTES = 8L << 20;
-    /** What removing a version writes at most, roughly: the page that it was in. */
+    /** Upper estimate of the bytes written to remove a version: the page that contained it. */
     private static final long BYTES_A_REMOVAL = 4096;
 
     private final Path path;
     private final Opener opener;
     private final StoreMachine machine;
     private final CheckpointValues values;
-    /** Held while the file is changed. */
+    /** Guards modifications of the file. */
     private final Object changes = new Object();
     private volatile PageFile file;
-    /** The revision that the file holds; -1 if the machine's state is no continuation of what the file holds. */
+    /**
+     * The revision of the state in the file; -1 if the machine's state does not derive from it, so that the next
+     * checkpoint must be a full one.
+     */
     private volatile long writtenRevision = -1;
     private volatile long keptRevision = Long.MAX_VALUE;
     private volatile boolean recording;
-    /** Of the file's state. */
+    /** The size of the state in the file. */
     private volatile DatabaseSize written;
-    /** Changes whenever what the file holds is not what captures before were made for. */
+    /**
+     * Generation counter, incremented whenever the file's content is replaced or becomes unknown, which invalidates
+     * earlier captures.
+     */
     private volatile int lineage;
     private RemovedVersions removed = new RemovedVersions();
 
-    /** Opens a page file, which is an empty one the first time. */
+    /** Opens a page file, creating an empty one if it does not exist. */
     @FunctionalInterface
     public interface Opener {
         PageFile open(Path path) throws IOException;
@@ -68,9 +77,9 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     /**
-     * @param path what the opener opens; a file in the file system or a name for what lies elsewhere
-     * @param budget how much of the machine's state may be in memory beside the file
-     * @param values where values are to be that are long enough; null: in the file. Not closed with this
+     * @param path the path passed to the opener; only a name if the opener does not use the file system
+     * @param budget memory limits for the machine's state
+     * @param values the value store for long values; null to keep them in the file. The caller closes it
      */
     public StateCheckpoint(Path path, Opener opener, StoreMachine machine, ValueBudget budget,
             @Nullable ExternalValues values) throws IOException {
@@ -106,24 +115,27 @@ public final class StateCheckpoint implements AutoCloseable {
         return found[0];
     }
 
-    /** Events after this revision are to stay in the machine's history; the highest number for none. */
+    /**
+     * Returns the revision after which events must stay in the history because no checkpoint contains them;
+     * {@code Long.MAX_VALUE} if none must.
+     */
     public long keptRevision() {
         return keptRevision;
     }
 
-    /** Place in the log of the last entry that the file's state is the result of; 0 if it holds no state. */
+    /** Returns the applied index of the state in the file; 0 if it holds no state. */
     public long appliedIndex() {
         try (PageReader reader = file.read()) {
             return reader.appliedIndex();
         }
     }
 
-    /** The same of a state that {@link #export} wrote. */
+    /** Returns the applied index of a state written by {@link #export}. */
     public static long appliedIndex(Path exported) throws IOException {
         return StateExport.appliedIndex(exported);
     }
 
-    /** Captures the machine's state, which is the result of the log up to an entry. */
+    /** Captures the machine's state at the given applied index and term. */
     public Captured capture(long appliedIndex, long appliedTerm) {
         if (values.hasLostValues()) {
             forget();
@@ -163,7 +175,7 @@ public final class StateCheckpoint implements AutoCloseable {
             this.appliedTerm = appliedTerm;
         }
 
-        /** Bytes that writing it takes on the disk before it frees others, roughly. */
+        /** Returns the approximate disk space needed to write the checkpoint, before it frees old pages. */
         public long bytesToWrite() throws IOException {
             if (since < 0) {
                 long stateBytes = source.footprint().keyValueBytes();
@@ -174,7 +186,7 @@ public final class StateCheckpoint implements AutoCloseable {
             return bytes[0];
         }
 
-        /** Writes it to the file, forced to disk. Then memory need not hold all values. */
+        /** Writes the checkpoint and syncs it to disk. Its values can be evicted from memory afterwards. */
         public void write() throws IOException {
             synchronized (changes) {
                 Failpoint.BEFORE_START_DB_TXN.hit();
@@ -231,7 +243,10 @@ public final class StateCheckpoint implements AutoCloseable {
             source.forEachAfter(since, put);
         }
 
-        /** Writes in the meantime stay in memory until the next checkpoint. */
+        /**
+         * Stops throttling if many writes have arrived since the capture, because they cannot be evicted until the next
+         * checkpoint.
+         */
         private void hurryIfBehind(PageTransaction transaction) {
             if (machine.footprint().keyValueBytes() - source.footprint().keyValueBytes() > PATIENT_BYTES) {
                 transaction.hurry();
@@ -252,7 +267,7 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** A file that could not be opened anew when a write had failed may be now. */
+    /** Begins a transaction. If a write has failed and reopening the file failed too, it tries to reopen it first. */
     private PageTransaction begin() throws IOException {
         if (file.hasFailed()) {
             reopen();
@@ -268,7 +283,10 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** A file that could not be written is read anew: it has the state before, or the new one without anybody having been told. */
+    /**
+     * Reopens the file after a failed write. It then has the old state, or the new one although the commit reported an
+     * error.
+     */
     private void reopen() throws IOException {
         PageFile before = file;
         long index = appliedIndex();
@@ -279,7 +297,7 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Values that memory does not hold. */
+    /** Reads evicted values. */
     private byte[][] readValues(long[] modRevisions, int[] subRevisions) throws IOException {
         PageFile from = file;
         try (PageReader reader = from.read()) {
@@ -291,7 +309,7 @@ public final class StateCheckpoint implements AutoCloseable {
             }
             return found;
         } catch (ClosedChannelException e) {
-            // Was it opened anew?
+            // Retry if the file was reopened during the read.
             synchronized (changes) {
                 if (file == from) {
                     throw e;
@@ -301,7 +319,10 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Throws if the file still refers to a value that is nowhere: compaction takes one away only when it has ceased to. */
+    /**
+     * Throws if the file still refers to a missing value. That is data loss: compaction deletes a value only after its
+     * reference.
+     */
     private void requireCompacted(long modRevision, int subRevision) throws IOException {
         try (PageReader newest = file.read()) {
             ByteBuffer entry = newest.get(StateEntries.versionKey(modRevision, subRevision));
@@ -320,14 +341,14 @@ public final class StateCheckpoint implements AutoCloseable {
         removed = new RemovedVersions();
     }
 
-    /** Whether so much of the file is holes that it should be made shorter. Any thread. */
+    /** Whether the file is fragmented enough to be worth defragmenting. Thread-safe. */
     public boolean isSparse() {
         synchronized (changes) {
             return file.usedBytes() < file.fileBytes() / 100 * DENSE_PERCENT;
         }
     }
 
-    /** See {@link PageFile#moveTail}. Any thread; a checkpoint waits until it has ended. */
+    /** Runs one defragmentation step; see {@link PageFile#moveTail}. Thread-safe; a checkpoint waits for the step. */
     public int moveTail(int maxPages) throws IOException {
         synchronized (changes) {
             int moved = file.moveTail(maxPages);
@@ -336,7 +357,7 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** With {@link #changes} held. */
+    /** Updates the recorded database size. The caller must hold {@link #changes}. */
     private void measure(long keyValueBytes) {
         written = new DatabaseSize(file.fileBytes(), file.usedBytes(), keyValueBytes);
     }
@@ -346,7 +367,7 @@ public final class StateCheckpoint implements AutoCloseable {
         return written.with(machine.footprint().keyValueBytes());
     }
 
-    /** Makes the file's state the machine's; returns the place in the log of the last entry that it is the result of. */
+    /** Loads the file's state into the state machine and returns its applied index. */
     public long restore() throws IOException {
         StateEntries.Collector collector = new StateEntries.Collector(machine, usedBytes(),
                 values.knowReferences());
@@ -366,35 +387,36 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Where a state comes from. */
+    /** A source of a full state. */
     @FunctionalInterface
     private interface Source {
-        /** Hands over its entries, in any order; returns the place in the log of the last entry that it is the result of. */
+        /** Passes the state's entries to the sink in any order, and returns its applied index. */
         long read(StateExport.Sink entries) throws IOException;
     }
 
     /**
-     * Makes the state that another member exported the file's, and then the machine's, which may have no room for all of it at once. Returns the place in the log of the last entry that
-     * it is the result of.
+     * Restores a state exported by another member and returns its applied index. It is written to the file first and
+     * loaded from there, because it may not fit in memory.
      */
     public long restore(Path exported) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
         return restore(entries -> StateExport.read(exported, entries));
     }
 
-    /** Where there may be too little of it. */
+    /** Checks for free disk space. */
     @FunctionalInterface
     public interface Room {
-        /** Throws, with a message for the user, if so many bytes cannot be written. */
+        /** Throws with a message for the user if there is not enough space for this many bytes. */
         void require(long bytes) throws IOException;
     }
 
     /**
-     * Makes the state that etcd's database holds the file's, and then the machine's, in the same way.
+     * Restores the state from an etcd database: writes it to the file and loads it from there.
      *
-     * @param appliedIndex place in the log of the entry that the state is to be the result of
-     * @param room asked before anything is written
-     * @throws IOException if the database cannot be used: the message says what is wrong with it, and file and machine keep their state
+     * @param appliedIndex the applied index to record for the state
+     * @param room checked before anything is written
+     * @throws IOException if the database is invalid. The message gives the reason, and file and state machine are
+     *         unchanged
      */
     public void restoreEtcd(Path database, long appliedIndex, Room room) throws IOException {
         restore(entries -> {
@@ -418,7 +440,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     private void replace(Source source) throws IOException {
         try (PageTransaction transaction = begin()) {
-            transaction.hurry(); // Nobody is served before it is there.
+            transaction.hurry(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {
@@ -443,7 +465,7 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Writes the file's state, which does not change meanwhile, for another member, forced to disk. */
+    /** Writes a consistent copy of the file's state for another member, and syncs it to disk. */
     public void export(Path target) throws IOException {
         try (PageReader reader = file.read()) {
             StateExport.write(reader, values, target);
@@ -455,12 +477,12 @@ public final class StateCheckpoint implements AutoCloseable {
         return file.restedNanos();
     }
 
-    /** Reads the whole file and throws if something is wrong with it. Not while a capture is written. */
+    /** Reads the whole file and throws if it is inconsistent. Must not be called while a checkpoint is written. */
     public void checkInvariants() throws IOException {
         file.checkInvariants();
     }
 
-    /** Where the file is, for messages. */
+    /** Returns the file's path, for error messages. */
     public Path path() {
         return path;
     }

@@ -10,15 +10,16 @@ import io.myriad.store.mvcc.MvccStore;
 import io.myriad.store.page.PageTransaction;
 
 /**
- * The store's state as entries of a page file. A key's first byte says what it is; numbers are big-endian, so that versions are in the order of their revisions.
+ * Encodes the store's state as entries of a page file. The first byte of a key is the entry's type; numbers are
+ * big-endian, so that versions sort by revision. Sizes are in bytes.
  *
  * <table>
- * <caption>Entries</caption>
- * <tr><td>1</td><td>revision 8, compacted revision 8</td></tr>
- * <tr><td>2, lease 8</td><td>time to live in seconds 8; if a leader wrote down what is left of it, that, in seconds 8</td></tr>
- * <tr><td>4, number 1</td><td>a section of {@link StateSections}</td></tr>
- * <tr><td>5, revision 8, place within the revision 4</td><td>flags 1 (1: a tombstone; 2: the value is in the value store), {@code mvccpb.KeyValue} or what is kept of
- * it</td></tr>
+ * <tr><th>Key</th><th>Value</th></tr>
+ * <tr><td>1</td><td>revision (8), compacted revision (8)</td></tr>
+ * <tr><td>2, lease ID (8)</td><td>TTL in seconds (8); remaining TTL (8) if the lease has a checkpoint</td></tr>
+ * <tr><td>4, section number (1)</td><td>a section of {@link StateSections}</td></tr>
+ * <tr><td>5, revision (8), sub-revision (4)</td><td>flags (1; 1 = tombstone, 2 = the value is in the value store), then
+ * the {@code mvccpb.KeyValue} or its reference form</td></tr>
  * </table>
  */
 final class StateEntries {
@@ -59,12 +60,12 @@ final class StateEntries {
         return new byte[]{SECTION, number};
     }
 
-    /** Where the keys of leases begin, behind which are those of sections. */
+    /** Returns the lower bound of lease keys. Section keys sort after them. */
     static byte[] firstLease() {
         return new byte[]{LEASE};
     }
 
-    /** Where the keys of versions begin, behind all others. */
+    /** Returns the lower bound of version keys, which sort after all others. */
     static byte[] firstVersion() {
         return new byte[]{VERSION};
     }
@@ -79,12 +80,12 @@ final class StateEntries {
         return PageTransaction.storedBytes(1 + Long.BYTES + Integer.BYTES, 1 + keyValueBytes);
     }
 
-    /** A version's value, in a buffer of which every call may take another part. */
+    /** Encodes the entry value of a version. It reuses the given buffer if that is large enough. */
     static ByteBuffer version(byte[] keyValue, boolean tombstone, ByteBuffer buffer) {
         return flagged(tombstone ? TOMBSTONE_FLAG : 0, keyValue, buffer);
     }
 
-    /** The value of a version whose value is in the value store. */
+    /** Encodes the entry value of a version whose value is in the value store. */
     static ByteBuffer reference(byte[] reference, ByteBuffer buffer) {
         return flagged(REFERENCE_FLAG, reference, buffer);
     }
@@ -94,22 +95,22 @@ final class StateEntries {
         return value.clear().put(flags).put(bytes).flip();
     }
 
-    /** Whether an entry is of a version. */
+    /** Whether an entry's key is that of a version. */
     static boolean isVersion(ByteBuffer key) {
         return key.get(key.position()) == VERSION;
     }
 
-    /** Whether an entry is a version's that only refers to its value. */
+    /** Whether an entry is a version whose value is in the value store. */
     static boolean isReference(ByteBuffer key, ByteBuffer value) {
         return isVersion(key) && isReference(value);
     }
 
-    /** Whether a version's entry only refers to its value. */
+    /** Whether the entry value of a version is a reference to the value store. */
     static boolean isReference(ByteBuffer value) {
         return (value.get(value.position()) & REFERENCE_FLAG) != 0;
     }
 
-    /** Whether a version's entry is of a deletion. */
+    /** Whether the entry value of a version is a tombstone. */
     static boolean isTombstone(ByteBuffer value) {
         return (value.get(value.position()) & TOMBSTONE_FLAG) != 0;
     }
@@ -122,19 +123,19 @@ final class StateEntries {
         return versionKey.getInt(versionKey.position() + 1 + Long.BYTES);
     }
 
-    /** A version's key-value, or what is kept of it, in its entry's value. */
+    /** Extracts the key-value, or its reference form, from the entry value of a version. */
     static byte[] keyValue(ByteBuffer value) {
         return bytes(value.slice(value.position() + 1, value.remaining() - 1));
     }
 
-    /** A copy of what is between a buffer's position and its limit. */
+    /** Copies the remaining bytes of a buffer. */
     static byte[] bytes(ByteBuffer value) {
         byte[] bytes = new byte[value.remaining()];
         value.get(bytes);
         return bytes;
     }
 
-    /** Collects entries in key order and makes them a machine's state. */
+    /** Collects entries in key order and restores a state machine from them. */
     static final class Collector {
         private final LeaseTable leases = new LeaseTable();
         private final StoreMachine machine;
@@ -145,8 +146,8 @@ final class StateEntries {
         private final boolean knowReferences;
 
         /**
-         * @param storedBytes what the versions take that will come, roughly
-         * @param knowReferences whether values may lie elsewhere
+         * @param storedBytes approximate total size of the versions to load
+         * @param knowReferences whether entries may refer to a value store
          */
         Collector(StoreMachine machine, long storedBytes, boolean knowReferences) {
             this.machine = machine;
@@ -154,7 +155,7 @@ final class StateEntries {
             this.knowReferences = knowReferences;
         }
 
-        /** Takes an entry from the buffers' positions to their limits. */
+        /** Adds the entry whose key and value are the buffers' remaining bytes. */
         void add(ByteBuffer key, ByteBuffer value) throws IOException {
             switch (key.get()) {
                 case REVISIONS -> loader = machine.loader(value.getLong(), value.getLong(), storedBytes);

@@ -40,7 +40,10 @@ final class StateExport {
         void accept(ByteBuffer key, ByteBuffer value) throws IOException;
     }
 
-    /** Writes a state, values included wherever they are; the file is there when it is whole, and forced to disk. */
+    /**
+     * Writes a state with all its values, including those in a value store. The file is created atomically and synced
+     * to disk.
+     */
     static void write(PageReader state, CheckpointValues values, Path target) throws IOException {
         DurableFile.replace(target, channel -> {
             CheckedOutputStream checked = new CheckedOutputStream(
@@ -68,7 +71,7 @@ final class StateExport {
         });
     }
 
-    /** Hands on entries in their order, with their values in the place of references to them, of which several are read at once. */
+    /** Forwards entries in order, replacing references by their values, which it reads in batches. */
     private static final class References implements Sink {
         private static final int MAX_REFERENCES = 512;
         private static final int MAX_BYTES = 4 << 20;
@@ -138,7 +141,10 @@ final class StateExport {
         return in.readLong();
     }
 
-    /** Reads a state and returns its applied index. The entries passed to the sink are valid only if this returns normally. */
+    /**
+     * Reads a state and returns its applied index. The entries passed to the sink are valid only if this returns
+     * normally.
+     */
     static long read(Path source, Sink sink) throws IOException {
         long size = Files.size(source);
         try (InputStream raw = Files.newInputStream(source)) {

@@ -27,13 +27,13 @@ record StateSections(List<Alarms.Alarm> alarms, AuthState auth, Membership membe
     private static final byte AUTH = 2;
     private static final byte MEMBERS = 3;
 
-    /** Takes the sections. */
+    /** Receives encoded sections. */
     @FunctionalInterface
     interface Sink {
         void accept(byte number, byte[] bytes) throws IOException;
     }
 
-    /** What writes one section. */
+    /** Encodes one section. */
     @FunctionalInterface
     private interface Section {
         void write(DataOutputStream out) throws IOException;
@@ -65,7 +65,7 @@ record StateSections(List<Alarms.Alarm> alarms, AuthState auth, Membership membe
         }
     }
 
-    /** These with a section in place of the one with the same number. */
+    /** Returns a copy in which one section is replaced by the decoded bytes. */
     StateSections with(byte number, byte[] bytes) throws IOException {
         DataInputStream section = new DataInputStream(new ByteArrayInputStream(bytes));
         return switch (number) {

@@ -13,7 +13,7 @@ public enum StoreError implements Reply {
     COMPACTED(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"),
     FUTURE_REVISION(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision"),
     NO_SPACE(Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
-    /** Not etcd's, which ends when its disk is full. */
+    /** Not an etcd error: etcd exits when its disk is full. */
     DISK_FULL(Code.RESOURCE_EXHAUSTED,
             "etcdserver: mvcc: database space exceeded: the disk of the store's data directory is full"),
     LEASE_NOT_FOUND(Code.NOT_FOUND, "etcdserver: requested lease not found"),
@@ -21,10 +21,10 @@ public enum StoreError implements Reply {
     LEASE_TTL_TOO_LARGE(Code.OUT_OF_RANGE, "etcdserver: too large lease TTL"),
     REQUEST_TOO_LARGE(Code.INVALID_ARGUMENT, "etcdserver: request is too large"),
     TOO_MANY_REQUESTS(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests"),
-    /** Not etcd's, which ends when memory has no room for an answer. */
+    /** Not an etcd error: etcd crashes when a response does not fit in memory. */
     RESPONSE_TOO_LARGE(Code.RESOURCE_EXHAUSTED,
             "etcdserver: response is too large for memory: ask for fewer keys at once (limit), or with RangeStream"),
-    /** Not etcd's, which has its values on its disk. */
+    /** Not an etcd error: etcd has no external value store. */
     VALUES_UNAVAILABLE(Code.UNAVAILABLE, "etcdserver: the value store is unavailable"),
     NO_LEADER(Code.UNAVAILABLE, "etcdserver: no leader"),
     NOT_LEADER(Code.FAILED_PRECONDITION, "etcdserver: not leader"),
@@ -60,7 +60,7 @@ public enum StoreError implements Reply {
     INVALID_DOWNGRADE_TARGET(Code.INVALID_ARGUMENT, "etcdserver: invalid downgrade target version"),
     MEMBER_EXISTS(Code.FAILED_PRECONDITION, "etcdserver: member ID already exist"),
     PEER_URL_EXISTS(Code.FAILED_PRECONDITION, "etcdserver: Peer URLs already exists"),
-    /** etcd gives this one no code. */
+    /** etcd has no gRPC code for this error. */
     MEMBERS_NOT_STARTED(Code.UNKNOWN, "etcdserver: re-configuration failed due to not enough started members"),
     MEMBER_URLS_INVALID(Code.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid"),
     MEMBER_NOT_FOUND(Code.NOT_FOUND, "etcdserver: member not found"),
@@ -70,7 +70,7 @@ public enum StoreError implements Reply {
     TOO_MANY_LEARNERS(Code.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster"),
     UNHEALTHY(Code.UNAVAILABLE, "etcdserver: unhealthy cluster"),
     NOT_FOR_LEARNERS(Code.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner"),
-    /** Not etcd's, which always listens for members. */
+    /** Not an etcd error: etcd always listens on a peer URL. */
     NO_PEER_LISTENER(Code.FAILED_PRECONDITION,
             "this member listens for no others: it was started without --listen-peer-urls");
 

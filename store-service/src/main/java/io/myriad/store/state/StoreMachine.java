@@ -33,7 +33,9 @@ import io.myriad.store.value.ValueStoreUnavailableException;
  */
 public final class StoreMachine {
 
-    /** Minimum TTL in seconds; shorter ones are raised to it. As in etcd: one and a half election timeouts, rounded up. */
+    /**
+     * Minimum TTL in seconds; shorter ones are raised to it. As in etcd: one and a half election timeouts, rounded up.
+     */
     public static final long MIN_TTL_SECONDS = 2;
 
     private final ResponseHeader header;
@@ -171,13 +173,15 @@ public final class StoreMachine {
      *
      * @param decoded the payload as a key operation; null: it is decoded from the payload
      * @param term the term of the log entry
-     * @param answered whether a client of this member waits for the reply; if not, values that only the reply needs are not read
+     * @param answered whether a client of this member waits for the reply; if not, values that only the reply needs are
+     *         not read
      */
     public Reply apply(Command command, byte[] payload, @Nullable Operation decoded, long term, boolean answered) {
         if (valueSource != null) {
             valueSource.applying();
         }
-        // A member that has not applied AUTH_ENABLE yet still proposes unauthenticated requests; they are rejected here.
+        // A member that has not applied AUTH_ENABLE yet still proposes unauthenticated requests; they are rejected
+        // here.
         boolean secretMissing = command == Command.AUTH_ENABLE && auth.secret().isEmpty();
         return auth.enabled() && isOfClients(command) && !secretMissing
                 ? StoreError.USER_EMPTY
@@ -262,7 +266,10 @@ public final class StoreMachine {
         };
     }
 
-    /** The NOSPACE alarm rejects operations that add data, but not those that remove data. */
+    /**
+     * Returns the error for operations that add data while the NOSPACE alarm is active, or null. Operations that remove
+     * data are still allowed.
+     */
     private @Nullable StoreError refusalToAdd() {
         return alarms.isRaised(Alarms.Type.NO_SPACE) ? StoreError.NO_SPACE : null;
     }
@@ -318,8 +325,9 @@ public final class StoreMachine {
     }
 
     /**
-     * Whether there is enough memory for the reply to an operation, according to the newest view. To be checked before the
-     * operation is proposed: once it is in the log, all members execute it and the client needs a reply. Thread-safe.
+     * Whether there is enough memory for the reply to an operation, according to the newest view. To be checked before
+     * the operation is proposed: once it is in the log, all members execute it and the client needs a reply.
+     * Thread-safe.
      */
     public boolean hasRoomForAnswer(Operation operation) {
         return hasRoomForAnyAnswer() || BytesToRead.of(operation, view()) <= valueBudget.resultBytes();
@@ -369,7 +377,7 @@ public final class StoreMachine {
         }
     }
 
-    /** The error of a revision that cannot be read, null if it can. */
+    /** Returns the error for an unreadable revision, or null if it is available. */
     public static @Nullable StoreError errorOf(RevisionStatus status) {
         return switch (status) {
             case AVAILABLE -> null;
@@ -430,7 +438,7 @@ public final class StoreMachine {
 
     private Reply checkpoint(LeaseCheckpoint checkpoint, long term) {
         if (checkpoint.term() != term) {
-            // A later leader may have renewed them meanwhile.
+            // A later leader may have renewed the leases since.
             return StoreError.EARLIER_TERM;
         }
         checkpoint.leases().forEach(leases::checkpoint);

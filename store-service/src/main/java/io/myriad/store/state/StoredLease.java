@@ -16,7 +16,7 @@ import io.myriad.store.wire.Wire;
  */
 record StoredLease(long id, long ttlSeconds, long remainingSeconds) {
 
-    /** All leases as they are, in the order of their numbers' bytes. The apply thread. */
+    /** Captures all leases, ordered by their IDs as unsigned numbers. For the apply thread. */
     static List<StoredLease> allOf(LeaseTable table) {
         List<StoredLease> leases = new ArrayList<>(table.size());
         table.all().forEach(
@@ -25,13 +25,13 @@ record StoredLease(long id, long ttlSeconds, long remainingSeconds) {
         return leases;
     }
 
-    /** Puts it into a table, which must not have it. */
+    /** Adds this lease to a table, which must not contain it. */
     void addTo(LeaseTable table) {
         table.grant(id, ttlSeconds);
         table.checkpoint(new RemainingTime(id, remainingSeconds));
     }
 
-    /** From etcd's {@code leasepb.Lease}. */
+    /** Decodes etcd's {@code leasepb.Lease}. */
     static StoredLease read(byte[] bytes) {
         long id = 0;
         long ttlSeconds = 0;
@@ -49,7 +49,7 @@ record StoredLease(long id, long ttlSeconds, long remainingSeconds) {
         return new StoredLease(id, ttlSeconds, remainingSeconds);
     }
 
-    /** As etcd's {@code leasepb.Lease}. */
+    /** Encodes the lease as etcd's {@code leasepb.Lease}. */
     byte[] toBytes() {
         byte[] bytes = new byte[Wire.varintFieldSize(id) + Wire.varintFieldSize(ttlSeconds)
                 + Wire.varintFieldSize(remainingSeconds)];

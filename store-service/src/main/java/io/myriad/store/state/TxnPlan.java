@@ -8,8 +8,8 @@ import io.myriad.store.mvcc.ReadView;
 /**
  * A transaction with all comparisons evaluated, including nested ones: they all see the state before the transaction.
  *
- * @param operations what is to be done
- * @param nested plans of the transactions among these, in their order
+ * @param operations the operations of the chosen branch
+ * @param nested the plans of the nested transactions among these, in order
  */
 record TxnPlan(boolean succeeded, List<Operation> operations, List<TxnPlan> nested) {
 
