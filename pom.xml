@@ -159,6 +159,11 @@
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>
+        <artifactId>leader-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
         <artifactId>controller-service</artifactId>
         <version>${project.version}</version>
       </dependency>

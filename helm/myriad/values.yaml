@@ -77,7 +77,7 @@ podDisruptionBudget:
   enabled: true
 
 roleEvents:
-  # Controllers and schedulers tell the cluster that they run in which replica has the role, in the ConfigMap NAME-leaders; for people only.
+  # The leading controller and scheduler publish their pod's name in the ConfigMap NAME-leaders of the host cluster.
   enabled: true
 
 networkPolicy:

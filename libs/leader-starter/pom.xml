@@ -8,74 +8,62 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>leader-starter</artifactId>
-  <description>Publishes the leader among the replicas of a service to the cluster that runs them</description>
+  <description>Spring Boot starter that publishes a replica's leadership as events, in the Actuator and to the host cluster</description>
 
   <properties>
-    <!-- These run together with this Spring Boot; no release train of Spring Cloud has them: docs/design/leader-election.md. -->
+    <!-- No release train of Spring Cloud has this combination: docs/design/leader-election.md. -->
     <spring-cloud-leader.version>3.3.0</spring-cloud-leader.version>
     <spring-cloud-kubernetes.version>5.0.2</spring-cloud-kubernetes.version>
-    <spring-cloud-kubernetes-autoconfig.version>5.0.1</spring-cloud-kubernetes-autoconfig.version>
-    <spring-cloud-commons.version>5.0.3</spring-cloud-commons.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.springframework.cloud</groupId>
-        <artifactId>spring-cloud-kubernetes-commons</artifactId>
-        <version>${spring-cloud-kubernetes.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework.cloud</groupId>
-        <artifactId>spring-cloud-kubernetes-fabric8-autoconfig</artifactId>
-        <version>${spring-cloud-kubernetes-autoconfig.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework.cloud</groupId>
-        <artifactId>spring-cloud-commons</artifactId>
-        <version>${spring-cloud-commons.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework.cloud</groupId>
-        <artifactId>spring-cloud-context</artifactId>
-        <version>${spring-cloud-commons.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
+      <groupId>io.myriad</groupId>
+      <artifactId>control-runtime</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+    </dependency>
+    <!-- Only the leader packages of these three are used. Their dependencies would add Spring Cloud's bootstrap listeners,
+         environment post-processors and compatibility verifier to every start. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-kubernetes-fabric8-leader</artifactId>
       <version>${spring-cloud-leader.version}</version>
       <exclusions>
         <exclusion>
-          <groupId>com.squareup.okhttp3</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-kubernetes-commons</artifactId>
+      <version>${spring-cloud-kubernetes.version}</version>
+      <exclusions>
         <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-databind</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-core</artifactId>
+      <exclusions>
         <exclusion>
-          <groupId>com.fasterxml.jackson.datatype</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -109,37 +97,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- The pod that the test is. -->
-            <HOSTNAME>controller-0</HOSTNAME>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- What images put beside a service's own libraries. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -174,7 +174,7 @@ httpGet: {path: {{ $path }}, port: {{ index . 2 }}, scheme: HTTPS}
 {{- end -}}
 {{- end -}}
 
-{{/* Where the replicas of a service tell which of them has the role. */}}
+{{/* The ConfigMap of the host cluster in which the Lease's holder publishes its name. */}}
 {{- define "myriad.roleEvents" -}}
 {{- if .Values.roleEvents.enabled }}
 - name: SPRING_CLOUD_KUBERNETES_LEADER_CONFIGMAPNAME

@@ -1,5 +1,5 @@
 {{- if .Values.roleEvents.enabled }}
-{{- /* What controllers and schedulers may do in the cluster that they run in: tell there which replica has the role. */ -}}
+{{- /* Permissions of controllers and schedulers in the host cluster: the Lease's holder names itself in a ConfigMap. */ -}}
 {{- $name := include "myriad.fullname" . -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -14,9 +14,7 @@ metadata:
   name: {{ $name }}-roles
   labels: {{- include "myriad.labels" (list . "roles") | nindent 4 }}
 rules:
-  # Whether the pod that has the role is ready.
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, update, patch, delete], resourceNames: [{{ $name }}-leaders]}
+  - {apiGroups: [""], resources: [configmaps], verbs: [get, watch, update], resourceNames: [{{ $name }}-leaders]}
   # Creation cannot be restricted to a name.
   - {apiGroups: [""], resources: [configmaps], verbs: [create]}
 ---

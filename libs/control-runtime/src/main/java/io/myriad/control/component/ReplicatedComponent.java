@@ -148,7 +148,12 @@ public final class ReplicatedComponent implements AutoCloseable {
                 System::nanoTime, InstantSource.system(), () -> ThreadLocalRandom.current().nextLong());
     }
 
+    /** In a pod, the pod's name. */
     private static String hostName() {
+        String name = System.getenv("HOSTNAME");
+        if (name != null && !name.isBlank()) {
+            return name;
+        }
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
