@@ -5,11 +5,11 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An extension API with what its server last said of it.
+ * An aggregated API with its last known discovery data.
  *
- * @param available whether its server answers
- * @param resources its resources, as in an APIResourceList; those of before while it does not answer
- * @param openApi where its server has its OpenAPI v3 document, or empty
+ * @param available whether its server responds
+ * @param resources the entries of its APIResourceList, retained while the server is unavailable
+ * @param openApi the URL of its OpenAPI v3 document, or empty
  */
 public record Extension(ExtensionApi api, boolean available, List<JsonNode> resources, String openApi) {
     public Extension {

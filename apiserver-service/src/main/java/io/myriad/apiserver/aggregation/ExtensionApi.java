@@ -6,16 +6,16 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.apiserver.client.Endpoint;
 
 /**
- * A group version that another server serves, as an APIService says it.
+ * A group version that an APIService delegates to an extension API server.
  *
- * @param server where it is
- * @param verified whether the server's certificate is checked
- * @param groupPriority the higher, the earlier the group stands in discovery
- * @param versionPriority the same for the version in its group
+ * @param server the Service of that server
+ * @param verified whether the server's certificate is verified
+ * @param groupPriority the {@code groupPriorityMinimum}; higher values come first in discovery
+ * @param versionPriority the priority of the version within its group
  */
 public record ExtensionApi(String group, String version, Endpoint.Service server, boolean verified, int groupPriority,
         int versionPriority) {
-    /** What an APIService describes; null if this server serves it itself. */
+    /** Parses an APIService. Returns null for a local one. */
     static @Nullable ExtensionApi of(JsonNode apiService) {
         JsonNode spec = apiService.path("spec");
         JsonNode service = spec.path("service");

@@ -17,16 +17,16 @@ import io.myriad.apiserver.proxy.Exchange;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
-/** Reads what extension servers say of their APIs: discovery and OpenAPI documents. Thread-safe; calls block. */
+/** Fetches discovery and OpenAPI documents from extension API servers. Thread-safe; calls block. */
 public final class ExtensionReader {
     private static final User READER = new User("system:kube-aggregator", "", List.of("system:masters"), Map.of());
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_BYTES = 16 << 20;
 
     /**
-     * A document.
+     * A fetched document.
      *
-     * @param etag as the server sent it, or empty
+     * @param etag the response's ETag, or empty
      */
     public record Document(JsonNode content, String etag) {}
 
@@ -36,7 +36,7 @@ public final class ExtensionReader {
         this.servers = servers;
     }
 
-    /** @throws IOException when the server does not answer with JSON of a reasonable size */
+    /** @throws IOException if the request fails, or the response is not JSON or is too large */
     public Document read(ExtensionApi api, String path) throws IOException, InterruptedException {
         Document document = readUnless(api, path, "");
         if (document == null) {
@@ -45,7 +45,7 @@ public final class ExtensionReader {
         return document;
     }
 
-    /** As {@link #read}, or null when the document still has the ETag {@code known}. */
+    /** Like {@link #read}, but returns null if the document still has the ETag {@code known}. */
     public @Nullable Document readUnless(ExtensionApi api, String path, String known)
             throws IOException, InterruptedException {
         Route route = servers.route(api, READER, RequestTarget.parse(path));

@@ -20,30 +20,30 @@ import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
 /**
- * Finds the routes to extension servers. They know this server by its front proxy certificate, and the user by the
- * headers {@code X-Remote-*}. Thread-safe.
+ * Resolves routes to extension API servers. They authenticate this server by its front proxy certificate, and take the
+ * user from the {@code X-Remote-*} headers. Thread-safe.
  */
 public final class ExtensionServers {
     private final ServiceAddresses services;
     private final TlsContexts contexts;
     private final BackendClient client;
 
-    /** @param contexts have the front proxy certificate */
+    /** @param contexts TLS contexts with the front proxy client certificate */
     public ExtensionServers(ServiceAddresses services, TlsContexts contexts, BackendClient client) {
         this.services = services;
         this.contexts = contexts;
         this.client = client;
     }
 
-    /** The client that has the connections to these servers. */
+    /** Returns the client that pools the connections to extension servers. */
     public BackendClient client() {
         return client;
     }
 
     /**
-     * The route of a user's request.
+     * Returns the route for proxying a user's request.
      *
-     * @throws IOException when the server has no endpoint, or the user cannot be named in headers
+     * @throws IOException if the Service has no endpoint, or the user's identity cannot be sent in headers
      */
     public Route route(ExtensionApi api, User user, RequestTarget target) throws IOException {
         Endpoint.Service server = api.server();

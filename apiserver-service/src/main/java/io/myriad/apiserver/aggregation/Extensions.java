@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extension APIs at one time.
+ * A snapshot of the aggregated APIs.
  *
- * @param generation changes with them
- * @param all sorted by the priorities of their groups and versions
+ * @param generation changes whenever they do
+ * @param all the APIs, sorted by group and version priority
  */
 public record Extensions(long generation, List<Extension> all) {
     private static final Comparator<Extension> BY_PRIORITY = Comparator

@@ -21,8 +21,8 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.model.simulation.SimulatedUsage;
 
 /**
- * The resource metrics API for simulated pods, which have no containers that a metrics server could measure. A pod uses
- * what its annotations say, or half of what it requests.
+ * The resource metrics API for simulated pods, which have no containers that a metrics server could measure. A pod's
+ * usage comes from its annotations, and defaults to half of its requests.
  */
 public final class SimulatedMetrics {
     private static final String GROUP = "metrics.k8s.io";
@@ -31,7 +31,7 @@ public final class SimulatedMetrics {
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final String WINDOW = "15s";
 
-    /** The API as others see it while no server is registered for it. */
+    /** The aggregated API that is published while no metrics server is available. */
     static final Extension EXTENSION = new Extension(
             new ExtensionApi(GROUP, VERSION, new Endpoint.Service("", "", 0, "", ""), true, 100, 100), true,
             List.of(resource("nodes", "NodeMetrics", false), resource("pods", "PodMetrics", true)), "");
@@ -50,7 +50,7 @@ public final class SimulatedMetrics {
                 .formatted(name, namespaced, kind));
     }
 
-    /** Whether an extension API is this one. */
+    /** Whether an aggregated API is the simulated metrics API. */
     public static boolean provides(Extension extension) {
         return extension.api().equals(EXTENSION.api());
     }

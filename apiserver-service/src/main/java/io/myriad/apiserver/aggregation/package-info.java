@@ -1,4 +1,4 @@
-/** APIs that other servers serve: which there are, whether they answer, and how requests are passed on. */
+/** API aggregation: tracks APIServices, checks their availability, and routes requests to extension API servers. */
 @NullMarked
 package io.myriad.apiserver.aggregation;
 

@@ -2,13 +2,13 @@ package io.myriad.apiserver.audit;
 
 /** The audit level: how much of a request is recorded. Each level includes the previous ones. */
 public enum AuditLevel {
-    /** Nothing. */
+    /** No events. */
     NONE("None"),
-    /** Who, what and when. */
+    /** Request metadata such as user, verb, resource and timestamp, without bodies. */
     METADATA("Metadata"),
-    /** Also the object that was sent. */
+    /** Metadata and the request body. */
     REQUEST("Request"),
-    /** Also the answer. */
+    /** Metadata and the request and response bodies. */
     REQUEST_RESPONSE("RequestResponse");
 
     private final String text;

@@ -12,56 +12,56 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the flags say of the audit trail.
+ * The audit settings from the {@code --audit-*} flags.
  *
- * @param policy the file with the policy, or null for no trail
- * @param log where events are written, or null
- * @param webhook where events are sent, or null
+ * @param policy the policy file; null disables auditing
+ * @param log the log backend, or null
+ * @param webhook the webhook backend, or null
  */
 public record AuditOptions(@Nullable Path policy, @Nullable Log log, @Nullable Webhook webhook) {
-    /** When requests and events meet. */
+    /** How a backend delivers events. */
     public enum Mode {
         /** The request waits until the event is written. */
         BLOCKING,
-        /** As blocking, and a request whose arrival cannot be recorded is refused. */
+        /** Like {@link #BLOCKING}, but the request fails if its RequestReceived event cannot be recorded. */
         BLOCKING_STRICT,
-        /** Events are written later, many at once. */
+        /** Events are buffered and written asynchronously in batches. */
         BATCH
     }
 
     /**
-     * How batches are made.
+     * The batching settings of a backend.
      *
-     * @param perSecond batches a second at most, or 0 for no limit
+     * @param perSecond the maximum number of batches per second, or 0 for no limit
      */
     public record Batch(int queue, int size, Duration patience, double perSecond, int burst) {}
 
     /**
-     * How large events may be.
+     * The truncation settings of a backend.
      *
-     * @param event bytes of an event, beyond which its objects are left out; 0 for no limit
-     * @param batch bytes of a batch
+     * @param event the event size in bytes above which the bodies are dropped; 0 for no limit
+     * @param batch the maximum batch size in bytes
      */
     public record Limits(long event, long batch) {}
 
-    /** The log: a file or {@code -}, and when it is replaced. */
+    /** The log backend: a file, or {@code -} for standard output, and its rotation settings. */
     public record Log(Path file, Mode mode, long bytes, int files, Duration age, boolean compressed, Batch batch,
             Limits limits) {}
 
-    /** The webhook: a kubeconfig file, and how patient the server is with it. */
+    /** The webhook backend: its kubeconfig file and the initial retry backoff. */
     public record Webhook(Path kubeconfig, Mode mode, Duration firstPause, Batch batch, Limits limits) {}
 
     /**
-     * Opens the trail.
+     * Opens the audit backends.
      *
-     * @return null when nothing is recorded
-     * @throws IOException when a file cannot be read or written
+     * @return null if auditing is disabled
+     * @throws IOException if a file cannot be read or written
      */
     public @Nullable AuditTrail open(InstantSource clock, MeterRegistry metrics) throws IOException {
         if (policy == null) {
             return null;
         }
-        // Also where nobody takes the events: a mistake in it had better show now.
+        // Read the policy even without a backend, so that errors in it surface at startup.
         AuditPolicy read = AuditPolicy.read(policy);
         if (log == null && webhook == null) {
             return null;

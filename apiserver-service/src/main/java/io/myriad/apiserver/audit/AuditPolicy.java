@@ -24,9 +24,9 @@ public final class AuditPolicy {
     private static final List<String> TYPES = List.of("audit.k8s.io/v1 Policy");
 
     /**
-     * What is recorded of a request.
+     * The audit configuration for one request.
      *
-     * @param omittedStages without events
+     * @param omittedStages the stages that generate no events
      * @param omitsManagedFields whether objects are recorded without {@code metadata.managedFields}
      */
     record Decision(AuditLevel level, Set<AuditStage> omittedStages, boolean omitsManagedFields) {}
@@ -80,9 +80,9 @@ public final class AuditPolicy {
     }
 
     /**
-     * Reads a file.
+     * Reads a policy file.
      *
-     * @throws IOException when it cannot be read, or is no policy; the message names the file and the field
+     * @throws IOException if it is unreadable or invalid; the message names the file and the field
      */
     public static AuditPolicy read(Path file) throws IOException {
         return ConfigFile.read(file, AuditPolicy::of);
@@ -143,7 +143,7 @@ public final class AuditPolicy {
                         + given.text() + "\""));
     }
 
-    /** @param user who sent it, or null when nobody knows */
+    /** @param user the requesting user, or null if authentication failed */
     Decision decide(@Nullable User user, Attributes request) {
         for (Rule rule : rules) {
             if (rule.matches(user, request)) {

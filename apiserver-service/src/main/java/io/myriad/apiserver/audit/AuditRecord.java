@@ -47,22 +47,24 @@ public final class AuditRecord {
         this.received = received;
     }
 
-    /** Whether the sent object is recorded. */
+    /** Whether the request body is recorded. */
     public boolean wantsRequest() {
         return decision.level().compareTo(AuditLevel.REQUEST) >= 0 && request.isResource();
     }
 
-    /** Whether the answer is recorded. */
+    /** Whether the response body is recorded. */
     public boolean wantsResponse() {
         return decision.level() == AuditLevel.REQUEST_RESPONSE && request.isResource();
     }
 
-    /** The request is there; false when it must not be served because that could not be recorded. */
+    /**
+     * Emits the RequestReceived event. Returns false if that failed in strict mode and the request must be rejected.
+     */
     public boolean received() {
         return write(AuditStage.REQUEST_RECEIVED, 0, null);
     }
 
-    /** Nobody knows who sent the request, which is refused with this Status. */
+    /** Records that the request failed authentication and was rejected with this Status. */
     public synchronized void refused(ObjectNode status) {
         if (wantsResponse()) {
             answered = status;
@@ -71,31 +73,31 @@ public final class AuditRecord {
     }
 
     /**
-     * The request acts as another user.
+     * Records the impersonated user.
      *
-     * @param constraint the verb that allowed it, or empty
+     * @param constraint the constrained impersonation verb that allowed it, or empty
      */
     public synchronized void actsAs(User other, String constraint) {
         impersonated = other;
         impersonationConstraint = constraint;
     }
 
-    /** Adds a fact that belongs to no field. */
+    /** Adds an audit annotation. */
     public synchronized void annotate(String key, String value) {
         annotations.put(key, value);
     }
 
-    /** The object that was sent, or the patch. */
+    /** Records the request object or patch. */
     public synchronized void sent(@Nullable JsonNode object) {
         sent = object == null ? null : recorded(object);
     }
 
-    /** The answer's object. */
+    /** Records the response object. */
     public synchronized void answered(@Nullable JsonNode object) {
         answered = object == null ? null : recorded(object);
     }
 
-    /** The head of an answer that goes on has left. */
+    /** Emits the ResponseStarted event of a long-running request. */
     public synchronized void started(int code) {
         if (!started && !over) {
             started = true;
@@ -104,9 +106,9 @@ public final class AuditRecord {
     }
 
     /**
-     * The answer is complete.
+     * Emits the ResponseComplete event.
      *
-     * @param status the Status that was answered, or null
+     * @param status the Status in the response, or null
      */
     public synchronized void complete(int code, @Nullable JsonNode status) {
         if (!over) {
@@ -115,7 +117,7 @@ public final class AuditRecord {
         }
     }
 
-    /** The server broke over the request. */
+    /** Emits the Panic event after an unexpected exception. */
     public synchronized void broken(String message) {
         if (!over) {
             over = true;

@@ -6,13 +6,13 @@ import java.util.List;
 /** Writes or forwards audit events. */
 interface AuditSink extends AutoCloseable {
     /**
-     * Takes events, each a JSON object.
+     * Writes events, each encoded as a JSON object.
      *
-     * @throws IOException when they are lost
+     * @throws IOException if the events were lost
      */
     void write(List<byte[]> events) throws IOException;
 
-    /** Writes what it has, and stops. */
+    /** Flushes buffered events and closes the sink. */
     @Override
     void close();
 }

@@ -2,13 +2,13 @@ package io.myriad.apiserver.audit;
 
 /** The stage of a request at which an audit event is generated. */
 enum AuditStage {
-    /** Before anything is done. */
+    /** The request was received and has not been handled yet. */
     REQUEST_RECEIVED("RequestReceived"),
-    /** When the head of a long answer, such as a watch, has been sent. */
+    /** The response headers of a long-running request, such as a watch, have been sent. */
     RESPONSE_STARTED("ResponseStarted"),
-    /** When the answer is complete. */
+    /** The response is complete. */
     RESPONSE_COMPLETE("ResponseComplete"),
-    /** When the server broke over the request. */
+    /** The handler failed with an unexpected exception. */
     PANIC("Panic");
 
     private final String text;

@@ -21,9 +21,9 @@ public final class AuditTrail implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);
 
     /**
-     * A sink with its name.
+     * A named audit backend.
      *
-     * @param strict whether a request fails whose arrival cannot be recorded
+     * @param strict whether a request fails if its RequestReceived event cannot be recorded
      */
     record Output(String name, AuditSink sink, boolean strict, LongAdder errors) {}
 
@@ -32,7 +32,7 @@ public final class AuditTrail implements AutoCloseable {
     private final InstantSource clock;
     private final LongAdder events = new LongAdder();
     private final LongAdder rejections = new LongAdder();
-    /** Requests by the level's ordinal. */
+    /** Request counts by audit level ordinal. */
     private final LongAdder[] levels = new LongAdder[AuditLevel.values().length];
 
     AuditTrail(AuditPolicy policy, List<Output> outputs, InstantSource clock, MeterRegistry metrics) {
@@ -55,19 +55,19 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /**
-     * What a request was, apart from what the policy looks at.
+     * The properties of a request that are recorded but not matched by the policy.
      *
-     * @param id the audit id of its answer
-     * @param target path and query as sent
-     * @param addresses where it came from, proxies included
+     * @param id the Audit-ID
+     * @param target the request URI
+     * @param addresses the source IPs, including proxies
      */
     public record Origin(String id, String target, String userAgent, List<String> addresses) {}
 
     /**
-     * A request arrived.
+     * Starts auditing a request.
      *
-     * @param user who sent it, or null when nobody knows
-     * @return its record, or null when nothing is recorded
+     * @param user the requesting user, or null if authentication failed
+     * @return its audit record, or null if the request is not audited
      */
     public @Nullable AuditRecord begin(Origin origin, @Nullable User user, Authorizer.Attributes request) {
         AuditPolicy.Decision decision = policy.decide(user, request);
@@ -81,7 +81,7 @@ public final class AuditTrail implements AutoCloseable {
         return clock.instant();
     }
 
-    /** Hands an event to the sinks; false when one that is strict has lost it. */
+    /** Passes an event to the sinks. Returns false if a strict sink failed. */
     boolean write(byte[] event) {
         events.increment();
         boolean kept = true;

@@ -17,19 +17,19 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchedSink implements AuditSink {
     /**
-     * How events are gathered.
+     * The batching settings.
      *
-     * @param queue how many may wait
-     * @param size the most of a batch
-     * @param patience how long a batch waits to be filled
-     * @param perSecond batches a second, or 0 for no limit
-     * @param burst how many more may go at once after a quiet time
+     * @param queue the buffer size in events
+     * @param size the maximum batch size
+     * @param patience the maximum wait for a batch to fill
+     * @param perSecond the maximum number of batches per second, or 0 for no limit
+     * @param burst the burst size of that rate limit
      */
     public record Settings(int queue, int size, Duration patience, double perSecond, int burst) {}
 
     private static final Logger log = LoggerFactory.getLogger(BatchedSink.class);
     private static final long CLOSE_MILLIS = 5_000;
-    /** How often it is looked whether there is something to do. */
+    /** The polling interval while waiting. */
     private static final long SLICE_NANOS = 50_000_000;
 
     private final Settings settings;
@@ -81,7 +81,7 @@ final class BatchedSink implements AuditSink {
         }
     }
 
-    /** Waits, unless the trail is closed: then what is left goes out at once. */
+    /** Sleeps, but returns early on close, so that the remaining events are flushed immediately. */
     private void pause(long nanos) {
         long deadline = System.nanoTime() + nanos;
         for (long left = nanos; left > 0 && !closed; left = deadline - System.nanoTime()) {
@@ -89,7 +89,7 @@ final class BatchedSink implements AuditSink {
         }
     }
 
-    /** The next batch: full, or as much as came in its time. */
+    /** Collects the next batch until it is full or the maximum wait has passed. */
     private List<byte[]> gather() {
         List<byte[]> batch = new ArrayList<>();
         long deadline = System.nanoTime() + settings.patience().toNanos();

@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
  */
 final class LogFile implements AuditSink {
     /**
-     * When files are replaced and deleted.
+     * The log rotation settings.
      *
-     * @param bytes after how many a file is full; 0 for never
-     * @param files how many old ones are kept; 0 for all
-     * @param age after how long an old one is deleted; zero for never
-     * @param compressed whether old ones are compressed
+     * @param bytes the file size at which the log is rotated; 0 for never
+     * @param files the number of backups to keep; 0 for all
+     * @param age the maximum age of a backup; zero for no limit
+     * @param compressed whether backups are compressed
      */
     record Rotation(long bytes, int files, Duration age, boolean compressed) {}
 
@@ -169,7 +169,7 @@ final class LogFile implements AuditSink {
         }
     }
 
-    /** When an old file of this log was replaced, or null for others. */
+    /** Returns the rotation time in the name of a backup of this log, or null for other files. */
     private @Nullable Instant time(Path other) {
         String name = String.valueOf(other.getFileName());
         String plain = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;

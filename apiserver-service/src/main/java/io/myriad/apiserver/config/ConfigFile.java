@@ -14,20 +14,20 @@ public final class ConfigFile {
         /**
          * Decodes and validates a document.
          *
-         * @throws IllegalArgumentException when it is invalid; the message names the field
-         * @throws IOException when another file that it names cannot be used; the message names that file
+         * @throws IllegalArgumentException if it is invalid; the message names the field
+         * @throws IOException if a file that it refers to cannot be used; the message names that file
          */
         T decode(ConfigNode document) throws IOException;
     }
 
     private ConfigFile() {}
 
-    /** @throws IOException when the file cannot be read, has a key twice, or is invalid */
+    /** @throws IOException if the file is unreadable, has duplicate keys, or is invalid */
     public static <T> T read(Path file, Decoder<T> decoder) throws IOException {
         return decode(file.toString(), TextFile.readUtf8(file), decoder);
     }
 
-    /** The same for content that is already in memory. */
+    /** Decodes file content that is already in memory. */
     public static <T> T decode(String file, byte[] content, Decoder<T> decoder) throws IOException {
         try {
             return decoder.decode(ConfigNode.of(YamlReader.read(content)));

@@ -35,7 +35,7 @@ public final class ConfigNode {
             this.known = known;
         }
 
-        /** One of the declared fields. */
+        /** Returns a field, which must be one of the declared ones. */
         public ConfigNode at(String name) {
             if (!known.contains(name)) {
                 throw new IllegalStateException("undeclared field " + name);
@@ -44,7 +44,7 @@ public final class ConfigNode {
         }
     }
 
-    /** This mapping, which may have only these fields. An absent mapping has none. */
+    /** Reads this value as a mapping, rejecting fields other than these. An absent mapping is empty. */
     public Fields fields(String... names) {
         require(!isSet() || value.isObject(), "must be a mapping");
         List<String> known = List.of(names);
@@ -58,14 +58,14 @@ public final class ConfigNode {
     }
 
     /**
-     * This mapping as a versioned object with these fields, beside {@code apiVersion} and {@code kind}.
+     * Reads this value as a versioned object with {@code apiVersion}, {@code kind} and these fields.
      *
      * @param types the accepted types as {@code APIVERSION KIND}, the current one first
      */
     public Fields document(List<String> types, String... names) {
         require(value.isObject(), "must be a mapping");
         String type = child("apiVersion").text() + " " + child("kind").text();
-        // A document without a type may have it misspelt, which is the more useful error.
+        // If the type is missing, check the field names first: a misspelled key is the more useful error.
         if (!types.contains(type) && child("apiVersion").isSet() && child("kind").isSet()) {
             throw unexpected(types, type);
         }
@@ -84,7 +84,7 @@ public final class ConfigNode {
         return new ConfigNode(value.path(name), path.isEmpty() ? name : path + "." + name);
     }
 
-    /** Whether the field is there and not null. */
+    /** Whether the value is present and not null. */
     public boolean isSet() {
         return !value.isMissingNode() && !value.isNull();
     }
@@ -129,7 +129,7 @@ public final class ConfigNode {
         return items().stream().map(ConfigNode::text).toList();
     }
 
-    /** The string, which must not be empty or among those seen so far, and is added to them. */
+    /** Returns the string, which must be non-empty and not in {@code seen}, and adds it to {@code seen}. */
     public String uniqueText(Set<String> seen) {
         String text = requiredText();
         require(seen.add(text), "duplicate value \"" + text + "\"");
@@ -148,7 +148,7 @@ public final class ConfigNode {
         require(problems.isEmpty(), String.join(", ", problems));
     }
 
-    /** The error for a problem of this value. */
+    /** Returns an exception for a problem with this value, prefixed with its field path. */
     public IllegalArgumentException invalid(String problem) {
         return new IllegalArgumentException(path.isEmpty() ? problem : path + ": " + problem);
     }

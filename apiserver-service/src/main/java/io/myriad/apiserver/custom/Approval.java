@@ -6,15 +6,15 @@ import java.net.URISyntaxException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The annotation that definitions in the community's own groups need: whether it is there, and what it says.
+ * The state of the {@code api-approved.kubernetes.io} annotation, which CRDs in protected groups require.
  *
- * @param state what it says
- * @param detail why, for people
+ * @param state the approval state
+ * @param detail a human-readable explanation
  */
 record Approval(State state, String detail) {
     static final String ANNOTATION = "api-approved.kubernetes.io";
 
-    /** What the annotation says, and the reason of the condition that tells of it. */
+    /** The approval states, with the reason of the KubernetesAPIApprovalPolicyConformant condition. */
     enum State {
         APPROVED("ApprovedAnnotation"),
         BYPASSED("UnapprovedAnnotation"),
@@ -32,13 +32,13 @@ record Approval(State state, String detail) {
         }
     }
 
-    /** Whether definitions of a group need approval. */
+    /** Whether CRDs in this group require approval. */
     static boolean isProtected(String group) {
         return group.equals("k8s.io") || group.endsWith(".k8s.io") || group.equals("kubernetes.io")
                 || group.endsWith(".kubernetes.io");
     }
 
-    /** What a definition's annotations say. */
+    /** Reads the approval state from a CRD's annotations. */
     static Approval of(JsonNode definition) {
         String text = definition.path("metadata").path("annotations").path(ANNOTATION).stringValue("");
         if (text.isEmpty()) {
@@ -54,7 +54,7 @@ record Approval(State state, String detail) {
                 return new Approval(State.APPROVED, "approved in " + text);
             }
         } catch (URISyntaxException none) {
-            // Said below.
+            // Reported as invalid below.
         }
         return new Approval(State.INVALID, "protected groups must have approval annotation \"" + ANNOTATION
                 + "\" with either a URL or a reason starting with \"unapproved\", see "

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Conditions {
     private Conditions() {}
 
-    /** Sets a condition; its time changes with its status alone. Answers whether anything changed. */
+    /** Sets a condition, updating its transition time only if the status changes. Returns whether anything changed. */
     static boolean set(ObjectNode definition, Naming.Condition wanted, String now) {
         ObjectNode status = definition.withObjectProperty("status");
         ArrayNode conditions = status.get("conditions") instanceof ArrayNode present

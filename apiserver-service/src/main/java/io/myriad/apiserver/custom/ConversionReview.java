@@ -17,7 +17,7 @@ import io.myriad.api.GroupVersionKind;
 final class ConversionReview {
     private static final String GROUP = "apiextensions.k8s.io/";
 
-    /** An answer that cannot be used; the message begins where upstream's goes on after the kind. */
+    /** An invalid webhook response. The message is appended to "conversion webhook for KIND". */
     static final class Unusable extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -28,7 +28,7 @@ final class ConversionReview {
 
     private ConversionReview() {}
 
-    /** The version of the reviews: the first of those the webhook knows that this server speaks. */
+    /** Returns the first of the webhook's {@code conversionReviewVersions} that this server supports. */
     static String version(JsonNode versions) {
         for (JsonNode offered : versions) {
             String version = offered.asString("");
@@ -50,12 +50,12 @@ final class ConversionReview {
     }
 
     /**
-     * The converted object.
+     * Validates a webhook response and returns the converted object.
      *
-     * @param version of the review that was sent
+     * @param version the version of the ConversionReview that was sent
      * @param sent the object that was sent
-     * @param desired the kind that was asked for
-     * @throws Unusable when the answer is none to the request
+     * @param desired the requested kind and version
+     * @throws Unusable if it is not a valid response to the request
      */
     static ObjectNode answer(byte[] body, String version, String uid, ObjectNode sent, GroupVersionKind desired)
             throws Unusable {
@@ -92,7 +92,7 @@ final class ConversionReview {
         return checked(sent, objects.get(0), desired);
     }
 
-    /** Objects as Go prints them: {@code example.com/v1, Kind=Foo}. */
+    /** Formats an object's GroupVersionKind as Go does: {@code example.com/v1, Kind=Foo}. */
     static String kind(JsonNode object) {
         return object.path("apiVersion").asString("") + ", Kind=" + object.path("kind").asString("");
     }
@@ -125,7 +125,9 @@ final class ConversionReview {
         }
     }
 
-    /** A webhook may change labels and annotations; whatever else it says of the metadata is not looked at. */
+    /**
+     * Takes the labels and annotations from the converted object; other metadata changes by the webhook are ignored.
+     */
     private static ObjectNode metadata(ObjectNode sent, ObjectNode answered) throws Unusable {
         ObjectNode metadata = sent.path("metadata") instanceof ObjectNode before
                 ? before.deepCopy()

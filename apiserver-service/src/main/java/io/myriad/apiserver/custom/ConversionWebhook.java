@@ -27,12 +27,12 @@ import io.myriad.apiserver.client.Endpoint;
  * version. Thread-safe; methods block and must not run on event loops.
  */
 public final class ConversionWebhook {
-    /** As upstream. */
+    /** The same timeout as upstream. */
     private static final int TIMEOUT_SECONDS = 30;
-    /** How many converted objects are kept of a definition. */
+    /** The maximum number of cached conversion results per CRD. */
     static final int MAX_KEPT = 4096;
 
-    /** What conversion webhooks share. */
+    /** The dependencies shared by all conversion webhooks. */
     public record Dependencies(WebhookClient client, RandomGenerator random, MeterRegistry meters) {}
 
     private record Read(String uid, String resourceVersion, String apiVersion) {}
@@ -50,7 +50,7 @@ public final class ConversionWebhook {
         }
     };
 
-    /** @param conversion {@code spec.conversion} of the definition, in version 1 */
+    /** @param conversion the CRD's {@code spec.conversion}, in {@code apiextensions.k8s.io/v1} */
     ConversionWebhook(String definition, JsonNode conversion, Dependencies dependencies) {
         this.dependencies = dependencies;
         this.definition = definition;
@@ -60,21 +60,21 @@ public final class ConversionWebhook {
     }
 
     /**
-     * The object in another version.
+     * Converts an object to another version.
      *
-     * @param object with its {@code apiVersion}
-     * @throws StatusException when the webhook cannot be asked or what it says cannot be used
+     * @param object the object, with its {@code apiVersion}
+     * @throws StatusException if the webhook call fails or its response is invalid
      */
     ObjectNode convert(ObjectNode object, GroupVersionKind to) {
         return ask(object, to);
     }
 
-    /** As {@link #convert} for an object from the store, of which there is one to each uid and resource version. */
+    /** Like {@link #convert}, for an object from the store. The result is cached by UID and resource version. */
     ObjectNode read(ObjectNode object, GroupVersionKind to) {
         JsonNode metadata = object.path("metadata");
         Read read = new Read(metadata.path("uid").asString(""), metadata.path("resourceVersion").asString(""),
                 to.apiVersion());
-        // What has just been written may not have its resource version yet.
+        // An object that was just written may not have its resource version yet.
         boolean versioned = !read.uid.isEmpty() && !read.resourceVersion.isEmpty()
                 && !read.resourceVersion.equals("0");
         ObjectNode known = versioned ? find(read) : null;
@@ -131,7 +131,7 @@ public final class ConversionWebhook {
         }
     }
 
-    /** To upstream, what is in the store and cannot be converted is damaged. */
+    /** Upstream reports a stored object that cannot be converted as corrupt. */
     private StatusException undecodable(JsonNode metadata, String resourceVersion, String why) {
         int dot = definition.indexOf('.');
         String namespace = metadata.path("namespace").asString("");
@@ -145,7 +145,7 @@ public final class ConversionWebhook {
                 new Status.Details("", "", "", "", List.of(new Status.Cause("", text, "")), 0)));
     }
 
-    /** Upstream's errors of conversions have no reason. */
+    /** Upstream's conversion errors have no status reason. */
     private static StatusException refusal(ObjectNode object, String why) {
         return new StatusException(Status.of(StatusReason.UNKNOWN,
                 "conversion webhook for " + ConversionReview.kind(object) + " " + why));

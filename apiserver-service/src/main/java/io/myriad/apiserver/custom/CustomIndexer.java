@@ -31,9 +31,10 @@ final class CustomIndexer implements Indexer {
     /**
      * @param schema the schema of the storage version
      * @param kind the kind in the storage version
-     * @param selectableFields selector names and their paths, which the schema has
-     * @param convertedFields the selectable fields that objects have only when a webhook has converted them, by name
-     * @param asStored whether objects keep the version in which they were stored, as only a webhook can convert them
+     * @param selectableFields field selector keys and their paths in the schema
+     * @param convertedFields the selectable fields that require webhook conversion, by key
+     * @param asStored whether objects keep the version in which they were stored, because only a webhook can convert
+     *         them
      */
     CustomIndexer(CustomSchema schema, GroupVersionKind kind, Map<String, List<String>> selectableFields,
             Map<String, ConvertedField> convertedFields, boolean asStored) {
@@ -83,7 +84,7 @@ final class CustomIndexer implements Indexer {
         return JsonWriter.write(object);
     }
 
-    /** Puts fields in the order of their names, as Go writes maps: equal objects have equal text. */
+    /** Sorts fields by name, as Go serializes maps, so that equal objects have equal JSON. */
     private static void sort(JsonNode node) {
         if (node instanceof ObjectNode object && !isSorted(object)) {
             Map<String, JsonNode> fields = new TreeMap<>();

@@ -35,13 +35,13 @@ final class DefaultRules {
         this.engine = engine;
     }
 
-    /** @param schema the schema of a version, as that of a whole API object */
+    /** @param schema the root schema of a version */
     List<FieldError> check(Structural schema, String path) {
         check(schema, path, false, DefaultRules::typed);
         return errors;
     }
 
-    /** @param surroundings makes the smallest API object that has a value of the schema in its place */
+    /** @param surroundings wraps a value of this schema in a minimal API object, at the schema's position */
     private void check(Structural schema, String path, boolean inMetadata, UnaryOperator<JsonNode> surroundings) {
         UnaryOperator<JsonNode> around = schema.embedded() ? DefaultRules::typed : surroundings;
         boolean metadata = inMetadata && !schema.embedded();
@@ -53,13 +53,13 @@ final class DefaultRules {
         if (items != null) {
             check(items, path + ".items", metadata, element -> around.apply(NODES.arrayNode().add(element)));
         }
-        // Defaults of additional fields are not looked at, as upstream.
+        // Defaults under additionalProperties are not validated, as upstream.
         schema.properties().forEach((name, property) -> check(property, path + ".properties[" + name + "]",
                 metadata || schema.embedded() && Structural.isMeta(name),
                 value -> around.apply(NODES.objectNode().set(name, value))));
     }
 
-    /** An API object with these fields. */
+    /** Adds a dummy {@code apiVersion} and {@code kind} to these fields. */
     private static JsonNode typed(JsonNode fields) {
         ObjectNode object = NODES.objectNode().put("apiVersion", "validation/v1").put("kind", "Validation");
         return fields instanceof ObjectNode present ? object.setAll(present) : object;
@@ -113,7 +113,7 @@ final class DefaultRules {
                 : List.of(FieldError.invalid(path, value, "must result in valid metadata: " + problem));
     }
 
-    /** Evaluates rules as for a new value, and as for one that stays. */
+    /** Evaluates CEL rules on a default, both as a create and as an update that leaves it unchanged. */
     private List<FieldError> rules(JsonNode value, Structural schema, String path) {
         ObjectNode holder = NODES.objectNode().put("type", "object");
         holder.putObject("properties").set("default", schema.source());

@@ -14,7 +14,7 @@ import io.myriad.apiserver.registry.WriteHooks;
 public final class DefinitionHooks implements WriteHooks {
     private final InstantSource clock;
 
-    /** @param clock for the condition that tells of the deletion */
+    /** @param clock for the transition time of the Terminating condition */
     public DefinitionHooks(InstantSource clock) {
         this.clock = clock;
     }
@@ -32,7 +32,7 @@ public final class DefinitionHooks implements WriteHooks {
         if (read.isTrue(Definition.TERMINATING)) {
             return;
         }
-        // A definition's generation counts its specifications only.
+        // Undo the increment on deletion: a CRD's generation only counts changes to its spec.
         metadata.put("generation", metadata.path("generation").longValue(1) - 1);
         if (!read.hasCleanupFinalizer()) {
             JsonNode finalizers = metadata.get("finalizers");

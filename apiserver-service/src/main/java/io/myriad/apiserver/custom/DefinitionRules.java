@@ -31,7 +31,7 @@ final class DefinitionRules {
     private final CelEngine engine;
     private final List<FieldError> errors = new ArrayList<>();
 
-    /** @param old the definition that is replaced, or null for a new one */
+    /** @param old the current CRD on an update, or null on a create */
     DefinitionRules(ObjectNode object, @Nullable ObjectNode old, CelEngine engine) {
         this.definition = new Definition(object);
         this.old = old == null ? null : new Definition(old);
@@ -129,12 +129,12 @@ final class DefinitionRules {
                 (version, at) -> SelectableFieldRules.check(version, at, errors));
     }
 
-    /** Checks a part of versions. */
+    /** Validates one field of a version. */
     private interface PartRule {
         void check(Definition.Version version, String path);
     }
 
-    /** Checks a part of every version; once, and at another place, where all have the same. */
+    /** Validates a field of each version, or only once at the top-level path if it is identical in all versions. */
     private static void forEach(List<Definition.Version> versions, String field, String shared, PartRule rule) {
         Set<JsonNode> different = new HashSet<>();
         versions.forEach(version -> different.add(version.node().path(field)));
@@ -169,7 +169,7 @@ final class DefinitionRules {
         }
     }
 
-    /** A schema that was accepted stays so, whatever rules are new. */
+    /** Validates a version's schema. An unchanged schema stays valid even if the validation has become stricter. */
     private void checkSchema(Definition.Version version, String at) {
         boolean shared = at.startsWith("spec.validation");
         boolean withStatus = hasStatus(definition, version.name(), shared);
@@ -185,7 +185,7 @@ final class DefinitionRules {
                 one -> one.name().equals(version.name()) && JsonValues.equal(one.schema(), version.schema()));
     }
 
-    /** @param any whether it is about all versions, which share a schema */
+    /** @param any whether to consider all versions, because they share one schema */
     private static boolean hasStatus(Definition definition, String version, boolean any) {
         return definition.versions().stream().anyMatch(one -> one.hasStatus() && (any || one.name().equals(version)));
     }
@@ -242,7 +242,7 @@ final class DefinitionRules {
         return "must be one of " + String.join(",", values.stream().sorted().toList());
     }
 
-    /** What is wrong with names, those asked for or those accepted. */
+    /** Validates {@code spec.names} or {@code status.acceptedNames}. */
     static List<FieldError> checkNames(JsonNode names, String path) {
         List<FieldError> errors = new ArrayList<>();
         for (String field : List.of("plural", "singular", "kind", "listKind")) {

@@ -6,8 +6,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Removes what says nothing from schemas: {@code description: ""}, {@code nullable: false}, {@code enum: []}. Upstream
- * does not store it, so clients that compare what they sent with what they get expect it to be missing.
+ * Removes zero values from schemas, such as {@code description: ""}, {@code nullable: false} and {@code enum: []}.
+ * Upstream does not store them, and clients that diff objects rely on that.
  */
 final class EmptyFields {
     private static final List<String> FIELDS = List.of("id", "$schema", "description", "type", "format", "title",

@@ -23,7 +23,7 @@ final class ExtensionRules {
         return errors;
     }
 
-    /** @param noDefaults why there may be no defaults here, or empty */
+    /** @param noDefaults the reason why defaults are forbidden here, or empty if they are allowed */
     private void check(JsonNode schema, String path, boolean root, boolean inMeta, String noDefaults) {
         unsupported(schema, path, inMeta);
         if (!noDefaults.isEmpty() && Schemas.has(schema, "default")) {

@@ -18,16 +18,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Naming {
     /**
-     * A condition as it should be.
+     * A desired condition.
      *
      * @param status {@code True} or {@code False}
      */
     record Condition(String type, String status, String reason, String message) {}
 
     /**
-     * What is decided.
+     * The naming result for a CRD.
      *
-     * @param acceptedNames the names that are the definition's own from now on
+     * @param acceptedNames the new {@code status.acceptedNames}
      * @param conditions the conditions to set, in order
      */
     record Decision(ObjectNode acceptedNames, List<Condition> conditions) {}
@@ -52,7 +52,7 @@ final class Naming {
         usedKinds.remove("");
     }
 
-    /** @param others the definitions that there are, this one included or not */
+    /** @param others all existing CRDs, which may include this one */
     static Decision decide(Definition definition, Collection<Definition> others) {
         return new Naming(definition, others).decide(definition);
     }

@@ -20,11 +20,11 @@ final class SchemaRules {
     private SchemaRules() {}
 
     /**
-     * What is wrong with a schema.
+     * Validates a schema.
      *
-     * @param path where it stands
-     * @param withStatus whether the status can be written alone
-     * @param engine compiles its rules, and evaluates them on its defaults
+     * @param path the schema's field path
+     * @param withStatus whether the status subresource is enabled
+     * @param engine compiles the CEL rules and evaluates them on the defaults
      */
     static List<FieldError> check(JsonNode schema, String path, boolean withStatus, CelEngine engine) {
         List<FieldError> errors = new ArrayList<>();
@@ -53,7 +53,9 @@ final class SchemaRules {
         return errors;
     }
 
-    /** What would be lost for a status that is validated by its own schema alone may not stand at the root. */
+    /**
+     * With the status subresource, rejects root keywords that would be lost when the status is validated on its own.
+     */
     private static void checkRoot(JsonNode schema, String path, List<FieldError> errors) {
         String type = Schemas.text(schema, "type");
         if (!type.isEmpty() && !type.equals("object")) {
@@ -69,7 +71,10 @@ final class SchemaRules {
         }
     }
 
-    /** The name that errors have for a field: {@code XPreserveUnknownFields} for x-kubernetes-preserve-unknown-fields. */
+    /**
+     * Returns the Go field name used in errors: {@code XPreserveUnknownFields} for
+     * x-kubernetes-preserve-unknown-fields.
+     */
     private static String goName(String field) {
         StringBuilder name = new StringBuilder();
         for (String word : field.replaceFirst("^x-kubernetes-", "x-").split("-")) {

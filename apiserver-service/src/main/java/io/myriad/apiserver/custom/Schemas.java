@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 final class Schemas {
     private Schemas() {}
 
-    /** Visits every schema directly below one: the part of the path that leads there, and the schema. */
+    /** Visits each direct subschema with its relative path. */
     static void forEachBelow(JsonNode schema, BiConsumer<String, JsonNode> visitor) {
         schema.path("properties")
                 .forEachEntry((name, property) -> visitor.accept(".properties[" + name + "]", property));
@@ -24,17 +24,17 @@ final class Schemas {
         }
     }
 
-    /** Whether a flag stands in the schema. */
+    /** Whether a boolean keyword of the schema is true. */
     static boolean flag(JsonNode schema, String name) {
         return schema.path(name).booleanValue(false);
     }
 
-    /** A text of the schema, or empty. */
+    /** Returns a string keyword of the schema, or empty. */
     static String text(JsonNode schema, String name) {
         return schema.path(name).stringValue("");
     }
 
-    /** Whether there is a value other than null. */
+    /** Whether the keyword is present and not null. */
     static boolean has(JsonNode schema, String name) {
         return schema.hasNonNull(name);
     }

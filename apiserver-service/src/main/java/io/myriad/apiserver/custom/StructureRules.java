@@ -135,7 +135,7 @@ final class StructureRules {
         return known.stream().allMatch(name -> metadata.path(name).isNull()) && fields.isEmpty();
     }
 
-    /** The validations at one place; whatever is nested there may not have structure. */
+    /** Checks that the value validations nested in a schema specify no structure, such as types or defaults. */
     private void values(JsonNode schema, boolean skipAnyOf, boolean skipFirstAllOf, String path) {
         for (String several : List.of("anyOf", "allOf", "oneOf")) {
             if (several.equals("anyOf") && skipAnyOf) {
@@ -195,7 +195,7 @@ final class StructureRules {
         }
     }
 
-    /** Demands that what nested schemas validate is part of the structure. */
+    /** Checks that every field validated by a nested schema is also specified in the structural schema. */
     private void completeness(JsonNode validation, JsonNode structure, String structurePath, String path) {
         if (validation.path("not").isObject()) {
             nestedCompleteness(validation.path("not"), structure, structurePath, path + ".not");

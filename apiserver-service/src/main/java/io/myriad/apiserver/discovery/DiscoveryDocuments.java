@@ -31,10 +31,10 @@ import io.myriad.apiserver.registry.ServedResource;
  */
 public final class DiscoveryDocuments {
     /**
-     * A document as it is sent.
+     * An encoded discovery document.
      *
-     * @param json the text
-     * @param etag its hash, quoted
+     * @param json the response body
+     * @param etag its quoted hash
      */
     public record Document(byte[] json, String etag) {}
 
@@ -44,7 +44,7 @@ public final class DiscoveryDocuments {
     private final Supplier<Extensions> extensions;
     private volatile @Nullable Aggregated aggregated;
 
-    /** @param extensions the APIs of other servers, which stand behind those of this one */
+    /** @param extensions the aggregated APIs, which are listed after the local ones */
     public DiscoveryDocuments(ResourceCatalog catalog, Supplier<Extensions> extensions) {
         this.catalog = catalog;
         this.extensions = extensions;
@@ -103,7 +103,7 @@ public final class DiscoveryDocuments {
                 .put("version", group.preferredVersion());
     }
 
-    /** {@code /api/VERSION} and {@code /apis/GROUP/VERSION}, or null where nothing of it is served. */
+    /** {@code /api/VERSION} and {@code /apis/GROUP/VERSION}, or null if the group version is not served. */
     public @Nullable ObjectNode resources(String groupName, String version) {
         ResourceCatalog.State state = catalog.state();
         ResourceCatalog.Group group = state.group(groupName);
@@ -113,7 +113,7 @@ public final class DiscoveryDocuments {
             return extension == null ? null : ExtensionGroups.resources(extension);
         }
         ObjectNode document = object().put("kind", "APIResourceList");
-        // The core group's list has never had an apiVersion.
+        // As upstream, the core group's list has no apiVersion.
         if (!groupName.isEmpty()) {
             document.put("apiVersion", "v1");
         }
@@ -163,7 +163,7 @@ public final class DiscoveryDocuments {
         }
     }
 
-    /** Everything at once, as {@code apidiscovery.k8s.io/v2}: of the core group, or of all others. */
+    /** Returns the aggregated discovery ({@code apidiscovery.k8s.io/v2}) of the core group or of all other groups. */
     public Document aggregated(boolean core) {
         ResourceCatalog.State state = catalog.state();
         Extensions others = extensions.get();
@@ -230,7 +230,7 @@ public final class DiscoveryDocuments {
         }
     }
 
-    /** Group and version stand there only where they differ from the resource's. */
+    /** Writes {@code responseKind}, with group and version only if they differ from the resource's. */
     private static void responseKind(ObjectNode into, Resource resource, GroupVersionKind kind) {
         boolean same = kind.group().equals(resource.name().group())
                 && kind.version().equals(resource.name().version());

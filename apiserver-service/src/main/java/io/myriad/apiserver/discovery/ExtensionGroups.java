@@ -14,7 +14,7 @@ import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.registry.ResourceCatalog;
 
-/** Describes the APIs of other servers as discovery does. */
+/** Builds the discovery entries of aggregated APIs. */
 final class ExtensionGroups {
     /** A group with its versions, the preferred one first. */
     record Group(String name, List<Extension> versions) {
@@ -43,7 +43,7 @@ final class ExtensionGroups {
 
     private ExtensionGroups() {}
 
-    /** The groups that only other servers serve. */
+    /** Returns the groups that are served only by extension API servers. */
     static List<Group> of(Extensions extensions, ResourceCatalog.State catalog) {
         Map<String, Group> groups = new LinkedHashMap<>();
         for (Extension extension : extensions.all()) {
@@ -65,7 +65,7 @@ final class ExtensionGroups {
         return document;
     }
 
-    /** In an APIResourceList subresources stand beside their resource, here below it. */
+    /** Converts the flat entries of an APIResourceList to resources with nested subresources. */
     private static void nest(Extension extension, ArrayNode into) {
         Map<String, ObjectNode> byName = new LinkedHashMap<>();
         for (JsonNode resource : extension.resources()) {

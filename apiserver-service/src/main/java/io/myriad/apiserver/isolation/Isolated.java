@@ -11,7 +11,7 @@ public final class Isolated {
         void run() throws InterruptedException;
     }
 
-    /** A step that reports whether it has achieved everything. */
+    /** A step that returns whether it fully succeeded. */
     public interface Attempt {
         boolean run() throws InterruptedException;
     }

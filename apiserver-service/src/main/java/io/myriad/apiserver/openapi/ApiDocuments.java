@@ -23,10 +23,10 @@ import io.myriad.apiserver.registry.ServedResource;
  * generated again on the first request after a definition has changed. Thread-safe.
  */
 public final class ApiDocuments {
-    /** The documents that depend on definitions, as of one state of the catalog. */
+    /** The documents for custom resources, at one generation of the catalog. */
     private record Custom(long generation, OpenApi all, Map<String, OpenApi> byPath) {}
 
-    /** The v2 document with custom resources, as of one state of the catalog. */
+    /** The v2 document merged with custom resources, at one generation of the catalog. */
     private record Merged(long generation, Document json, Document protobuf) {}
 
     private final Schema schema;
@@ -36,7 +36,7 @@ public final class ApiDocuments {
     private volatile @Nullable Custom custom;
     private volatile @Nullable Merged merged;
 
-    /** @param version the API's version as clients know it, such as {@code v1.37.2} */
+    /** @param version the Kubernetes version, such as {@code v1.37.2} */
     public ApiDocuments(Schema schema, ResourceCatalog catalog, String version) {
         this.schema = schema;
         this.catalog = catalog;
@@ -111,26 +111,26 @@ public final class ApiDocuments {
                 : JsonNodeFactory.instance.objectNode();
     }
 
-    /** The v3 document of a group and version, or null when nothing of that name is served. */
+    /** Returns the v3 document of a group version, or null if it is not served. */
     public @Nullable Document v3(String path) {
         OpenApi own = custom().byPath().get(path);
         Document document = own == null ? null : own.v3(path);
         return document != null ? document : builtin.v3(path);
     }
 
-    /** As {@link #v3}, in the protobuf form of the gnostic project. */
+    /** Like {@link #v3}, in gnostic's protobuf encoding. */
     public @Nullable Document v3Protobuf(String path) {
         OpenApi own = custom().byPath().get(path);
         Document document = own == null ? null : own.v3Protobuf(path);
         return document != null ? document : builtin.v3Protobuf(path);
     }
 
-    /** The v2 document of everything. */
+    /** Returns the v2 document of all resources. */
     public Document v2() {
         return custom().byPath().isEmpty() ? builtin.v2() : merged().json();
     }
 
-    /** The v2 document of everything, in the protobuf form of the gnostic project. */
+    /** Returns the v2 document of all resources in gnostic's protobuf encoding. */
     public Document v2Protobuf() {
         return custom().byPath().isEmpty() ? builtin.v2Protobuf() : merged().protobuf();
     }

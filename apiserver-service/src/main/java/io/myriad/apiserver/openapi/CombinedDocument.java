@@ -22,22 +22,22 @@ import io.myriad.apiserver.aggregation.SimulatedMetrics;
 import io.myriad.apiserver.openapi.OpenApi.Document;
 
 /**
- * The v2 document of everything, with the APIs of extension servers. These are asked whenever it is read, not regularly:
- * few clients still read this version. Thread-safe; calls block.
+ * The OpenAPI v2 document merged with those of extension API servers. They are queried on each request rather than
+ * periodically, because few clients still use v2. Thread-safe; calls block.
  */
 public final class CombinedDocument {
     private static final String PATH = "/openapi/v2";
     private static final Logger log = LoggerFactory.getLogger(CombinedDocument.class);
 
     /**
-     * An API of an extension server.
+     * The v2 document of one aggregated API.
      *
-     * @param etag as its server sent it
-     * @param digest of its content
+     * @param etag the ETag from its server
+     * @param digest the hash of its content
      */
     private record Part(String etag, ExtensionDocument document, String digest) {}
 
-    /** Both forms, and what they were made from. */
+    /** The merged document in both encodings, with an ETag of its inputs. */
     private record Combined(String etag, Document json, Document protobuf) {}
 
     private final ExtensionReader reader;
@@ -49,10 +49,10 @@ public final class CombinedDocument {
     }
 
     /**
-     * Reads it.
+     * Returns the merged document.
      *
-     * @param own the documents of this server's APIs
-     * @param protobuf whether in the protobuf form of the gnostic project
+     * @param own the documents of the local APIs
+     * @param protobuf whether to use gnostic's protobuf encoding
      */
     public Document read(ApiDocuments own, Extensions extensions, boolean protobuf) throws InterruptedException {
         Map<ExtensionApi, Part> now = new TreeMap<>(java.util.Comparator.comparing(ExtensionApi::name));
@@ -69,7 +69,7 @@ public final class CombinedDocument {
         return protobuf ? all.protobuf() : all.json();
     }
 
-    /** What the server says now, or said before if it does not answer; null if it has never answered. */
+    /** Fetches an extension server's document, falling back to the last known one; null if there is none. */
     private @Nullable Part part(Extension extension) throws InterruptedException {
         ExtensionApi api = extension.api();
         Part known = known(api);

@@ -14,13 +14,12 @@ import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
 
 /**
- * What OpenAPI documents say of one version of a custom resource: its schema, and the operations that every resource of
- * its scope has.
+ * The OpenAPI definitions and operations of one version of a custom resource.
  *
  * @param resource the resource
  * @param listKind the kind of its lists
- * @param schema the schema as the definition has it
- * @param selectableFields the fields that field selectors may name, without the dot in front
+ * @param schema the schema from the CRD
+ * @param selectableFields the paths of the selectable fields, without the leading dot
  */
 record CustomDocument(Resource resource, String listKind, JsonNode schema, List<String> selectableFields) {
     private static final String OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta";
@@ -43,7 +42,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         return name.equals(typeName()) ? resource.type() : new ObjectType(name);
     }
 
-    /** Changes whenever the documents change. */
+    /** Returns a string that changes whenever the generated documents do, as input for ETags. */
     String identity() {
         return resource.name() + resource.verbs().toString() + resource.subresources() + listKind + schema
                 + selectableFields;
@@ -76,7 +75,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
     private ObjectNode object(SchemaWriter.Dialect dialect, SchemaWriter writer) {
         boolean second = dialect == SchemaWriter.Dialect.V2;
         if (!schema.isObject() || second && schema.path(PRESERVE).booleanValue(false)) {
-            // With any property in it, kubectl refuses all others.
+            // Publish no properties: if there were any, kubectl would reject all other fields.
             return JsonNodeFactory.instance.objectNode().put("type", "object");
         }
         ObjectNode result = (ObjectNode) (second ? second(schema) : schema.deepCopy());
@@ -94,7 +93,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         properties.set("metadata", writer.metadata(Schema.builtin().type(metadata)));
     }
 
-    /** Objects inside of objects have type and metadata as well. */
+    /** Adds {@code apiVersion}, {@code kind} and {@code metadata} to the schemas of embedded resources. */
     private static void describeEmbedded(ObjectNode node, boolean second, SchemaWriter writer) {
         node.path(PROPERTIES).forEach(property -> describeBelow(property, second, writer));
         describeBelow(node.path(ITEMS), second, writer);
@@ -126,7 +125,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         return list;
     }
 
-    /** A schema for v2, which lacks some of what definitions may say, and whose readers take open types for closed. */
+    /** Converts a schema to OpenAPI v2, which lacks some keywords and whose clients reject unspecified properties. */
     private static JsonNode second(JsonNode schema) {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         boolean nullable = schema.path("nullable").booleanValue(false);
@@ -165,7 +164,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         return result;
     }
 
-    /** A field that may be null cannot be required: v2 has no word for null. */
+    /** Omits nullable fields from {@code required}, because v2 cannot express nullable. */
     private static void requireNotNull(JsonNode names, JsonNode properties, ObjectNode into) {
         List<JsonNode> left = names.valueStream()
                 .filter(name -> !properties.path(name.asString()).path("nullable").booleanValue(false)).toList();

@@ -9,8 +9,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Resource;
 
 /**
- * The operations of a custom resource, in the form of the table of operations. Custom resources have neither protobuf
- * nor strategic merge patch.
+ * Generates the entries of the operations table for a custom resource, which supports neither protobuf nor strategic
+ * merge patch.
  */
 final class CustomOperations {
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the v2 document of an extension server says of one API.
+ * The part of an extension server's OpenAPI v2 document that describes one API.
  *
  * @param paths the API's paths
- * @param definitions the types that they refer to, directly or not
+ * @param definitions the definitions that they reference, transitively
  */
 record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
     private static final String DEFINITION = "#/definitions/";
@@ -21,9 +21,9 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
     private static final String KINDS = "x-kubernetes-group-version-kind";
 
     /**
-     * Cuts it out of the server's document.
+     * Extracts one API from the server's document.
      *
-     * @param prefix what the API's paths start with
+     * @param prefix the common prefix of the API's paths
      */
     static ExtensionDocument of(JsonNode document, String prefix) {
         ObjectNode paths = JsonNodeFactory.instance.objectNode();
@@ -37,7 +37,7 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
         return new ExtensionDocument(paths, definitions);
     }
 
-    /** Parameters that several operations share stand in each of them, so that no two servers' can have one name. */
+    /** Inlines shared parameters, so that the parameter names of different servers cannot collide. */
     private static JsonNode withOwnParameters(JsonNode value, JsonNode shared) {
         return mapped(value, node -> {
             String reference = node.path("$ref").asString("");
@@ -60,7 +60,7 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
         value.forEach(below -> collect(below, known, into));
     }
 
-    /** Adds it to another document. A type gets a new name if that document has another one of its name. */
+    /** Merges this part into a document, renaming definitions that conflict with existing ones. */
     void addTo(ObjectNode document) {
         ObjectNode known = document.withObjectProperty("definitions");
         Map<String, String> names = new HashMap<>();
@@ -105,7 +105,7 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
         }
     }
 
-    /** A copy in which each object is replaced, the outer ones first. */
+    /** Returns a copy with a function applied to every object node, top-down. */
     private static JsonNode mapped(JsonNode value, UnaryOperator<JsonNode> change) {
         JsonNode now = value.isObject() ? change.apply(value) : value;
         if (now.isObject()) {

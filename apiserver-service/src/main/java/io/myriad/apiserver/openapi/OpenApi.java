@@ -35,18 +35,18 @@ import io.myriad.api.schema.Schema;
  */
 public final class OpenApi {
     /**
-     * A document.
+     * An encoded OpenAPI document.
      *
-     * @param content its text, or its bytes in another form; nobody changes them
-     * @param etag its name for caches, without quotes
+     * @param content the JSON or protobuf bytes; must not be modified
+     * @param etag the ETag, without quotes
      */
     public record Document(byte[] content, String etag) {}
 
     private static final String TITLE = "Kubernetes";
-    /** Raise it when documents of the same API get another content: clients keep them by their ETag. */
+    /** Part of every ETag. Increment it when the output for an unchanged API changes, because clients cache by ETag. */
     private static final int EDITION = 2;
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
-    /** Documents that are about no group. */
+    /** The documents of paths that belong to no API group. */
     private static final List<String> DISCOVERY = List.of(".well-known/openid-configuration", "api", "apis",
             "openid/v1/jwks", "version");
 
@@ -59,15 +59,15 @@ public final class OpenApi {
     private final Map<String, CustomDocument> customTypes = new HashMap<>();
 
     /**
-     * @param schema the tables
-     * @param served the resources that the server serves
-     * @param version the API's version as clients know it, such as {@code v1.37.2}
+     * @param schema the schema tables
+     * @param served the served resources
+     * @param version the Kubernetes version, such as {@code v1.37.2}
      */
     public OpenApi(Schema schema, Collection<Resource> served, String version) {
         this(schema, served, version, List.of());
     }
 
-    /** @param custom what there is to say of custom resources, each of which is in {@code served} too */
+    /** @param custom the documents of custom resources, each of which is also in {@code served} */
     OpenApi(Schema schema, Collection<Resource> served, String version, Collection<CustomDocument> custom) {
         for (CustomDocument document : custom) {
             customTypes.put(document.typeName(), document);
@@ -104,10 +104,10 @@ public final class OpenApi {
     }
 
     /**
-     * The v3 document of a group and version.
+     * Returns the v3 document of a group version.
      *
      * @param path {@code api/v1} or {@code apis/GROUP/VERSION}
-     * @return null when nothing of that name is served
+     * @return null if it is not served
      */
     public @Nullable Document v3(String path) {
         if (!documentPaths().contains(path)) {
@@ -116,7 +116,7 @@ public final class OpenApi {
         return documents.computeIfAbsent(path, ignored -> new Document(bytes(writeV3(path)), etag("v3", path)));
     }
 
-    /** As {@link #v3}, in the protobuf form of the gnostic project. Both forms have the same ETag, as upstream. */
+    /** Like {@link #v3}, in gnostic's protobuf encoding. Both encodings have the same ETag, as upstream. */
     public @Nullable Document v3Protobuf(String path) {
         Document json = v3(path);
         return json == null
@@ -125,12 +125,12 @@ public final class OpenApi {
                         ProtobufDocumentV3.write(JsonMapper.shared().readTree(json.content())), json.etag()));
     }
 
-    /** The v2 document of everything. */
+    /** Returns the v2 document of all resources. */
     public Document v2() {
         return documents.computeIfAbsent("v2", ignored -> new Document(bytes(writeV2()), etag("v2", "all")));
     }
 
-    /** The v2 document of everything, in the protobuf form of the gnostic project. */
+    /** Returns the v2 document of all resources in gnostic's protobuf encoding. */
     public Document v2Protobuf() {
         return documents.computeIfAbsent("v2 protobuf",
                 ignored -> new Document(ProtobufDocument.write(writeV2()), etag("v2", "protobuf")));
@@ -140,7 +140,7 @@ public final class OpenApi {
         return JsonMapper.shared().writeValueAsBytes(node);
     }
 
-    /** What there is a v3 document of: each group and version, and discovery. */
+    /** Returns the paths of all v3 documents: one per group version, and the discovery paths. */
     List<String> documentPaths() {
         TreeSet<String> paths = new TreeSet<>();
         if (custom.isEmpty()) {
@@ -193,7 +193,9 @@ public final class OpenApi {
         return document;
     }
 
-    /** The kinds of types for one document: types that every group has are described there as its own. */
+    /**
+     * Returns the kinds of each type for one document, in which types shared by all groups get that group's version.
+     */
     private Map<String, List<GroupVersionKind>> kindsIn(String path) {
         String apiVersion = path.substring(path.indexOf('/') + 1);
         Map<String, List<GroupVersionKind>> result = new HashMap<>(kindsOfTypes);
@@ -220,7 +222,7 @@ public final class OpenApi {
         return document;
     }
 
-    /** Title and version; the version is that of the API, which patch releases do not change. */
+    /** Returns the {@code info} section. Its version omits the patch release, which does not change the API. */
     private ObjectNode info() {
         String[] numbers = version.substring(1).split("\\.", -1);
         return JsonNodeFactory.instance.objectNode().put("title", TITLE).put("version",
@@ -239,7 +241,7 @@ public final class OpenApi {
         return table;
     }
 
-    /** The paths of documents: those of resources, by group and version, and those of discovery. */
+    /** Returns the {@code paths} section for these documents: resource paths and discovery paths. */
     private ObjectNode paths(JsonNode table, List<String> documentPaths, PathWriter writer) {
         Map<String, ObjectNode> result = new TreeMap<>();
         for (Resource resource : served) {

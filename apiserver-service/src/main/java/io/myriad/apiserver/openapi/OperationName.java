@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.schema.Resource;
 
 /**
- * What generated clients call an operation, and the group of operations that it belongs to:
- * {@code readCoreV1NamespacedPod} in {@code core_v1}. Names are unique in a document.
+ * The {@code operationId} and tag of an operation, such as {@code readCoreV1NamespacedPod} in {@code core_v1}. IDs are
+ * unique within a document.
  *
- * @param id the operation's name
- * @param tag the group of operations
+ * @param id the operation ID
+ * @param tag the operation's tag
  */
 record OperationName(String id, String tag) {
     private static final String ALL_NAMESPACES = "ForAllNamespaces";
     private static final Map<String, String> VERBS = Map.of("get", "read", "put", "replace", "post", "create",
             "deletecollection", "delete", "watchlist", "watch");
-    /** Operations that follow no rule, by their path. */
+    /** Operations with irregular IDs, by path. */
     private static final Map<String, OperationName> OTHERS = Map.of(
             "/version/", new OperationName("getCodeVersion", "version"),
             "/apis/", new OperationName("getAPIVersions", "apis"),
@@ -28,10 +28,10 @@ record OperationName(String id, String tag) {
             new OperationName("getServiceAccountIssuerOpenIDConfiguration", "WellKnown"));
 
     /**
-     * @param path the operation's path, with {@code {name}} and its like
+     * @param path the path template, with parameters such as {@code {name}}
      * @param method the HTTP method
-     * @param action what the operation does, such as {@code deletecollection}
-     * @param resource the resource, or null for paths of discovery
+     * @param action the {@code x-kubernetes-action}, such as {@code deletecollection}
+     * @param resource the resource, or null for discovery paths
      */
     static OperationName of(String path, String method, String action, @Nullable Resource resource) {
         OperationName other = OTHERS.get(path);
@@ -72,7 +72,7 @@ record OperationName(String id, String tag) {
         return name.append(resource.namespaced() && !inNamespace ? ALL_NAMESPACES : "").toString();
     }
 
-    /** The words of a name, which other characters than letters and digits separate, in one. */
+    /** Converts a name to camel case, splitting it at non-alphanumeric characters. */
     private static String joined(String name, boolean capital) {
         StringBuilder result = new StringBuilder();
         boolean upper = capital;

@@ -27,10 +27,10 @@ final class PathWriter {
     private final Descriptions descriptions;
 
     /**
-     * @param table the table of operations
+     * @param table the operations table
      * @param schemas writes the types that operations refer to
      * @param types finds a type by its name
-     * @param descriptions what parameters are for
+     * @param descriptions the descriptions of parameters
      */
     PathWriter(SchemaWriter.Dialect dialect, JsonNode table, SchemaWriter schemas, Function<String, ObjectType> types,
             Descriptions descriptions) {
@@ -42,9 +42,9 @@ final class PathWriter {
     }
 
     /**
-     * @param path the path, with {@code {name}} and its like
-     * @param methods what the table says of each HTTP method
-     * @param resource what the path is about, or null for paths of discovery
+     * @param path the path template, with parameters such as {@code {name}}
+     * @param methods the table's entry for each HTTP method
+     * @param resource the path's resource, or null for discovery paths
      */
     ObjectNode write(String path, JsonNode methods, @Nullable Resource resource) {
         ObjectNode item = JsonNodeFactory.instance.objectNode();
@@ -68,7 +68,7 @@ final class PathWriter {
         return item;
     }
 
-    /** Takes the parameters that all operations have out of them. */
+    /** Removes the parameters common to all operations of a path, and returns them. */
     private static ArrayNode takeCommon(ObjectNode item) {
         List<ObjectNode> operations = new ArrayList<>();
         item.forEach(operation -> operations.add((ObjectNode) operation));
@@ -160,7 +160,7 @@ final class PathWriter {
         }
     }
 
-    /** A set of media types, without CBOR, which the table has and the server does not serve. */
+    /** Returns an operation's media types from the table, without CBOR, which this server does not serve. */
     private List<String> media(JsonNode facts, String direction) {
         return table.path("media").path(text(facts, direction)).valueStream().map(JsonNode::asString)
                 .filter(media -> !media.contains("cbor")).toList();

@@ -5,12 +5,12 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A v2 document as protobuf: {@code openapi.v2.Document} of the gnostic project, which is what clients ask for that read
- * this document with every use, kubectl among them. Written from the JSON form, with what {@link OpenApi} puts there;
- * extensions are embedded as JSON, which is YAML as well.
+ * Encodes a v2 document as gnostic's {@code openapi.v2.Document}, the protobuf form that kubectl and client-go request.
+ * It is converted from the JSON form and covers the fields that {@link OpenApi} generates; vendor extensions are
+ * embedded as JSON, which is valid YAML.
  */
 final class ProtobufDocument {
-    /** The fields of a path item, by method. */
+    /** The field numbers in a PathItem, by HTTP method. */
     private static final Map<String, Integer> METHODS = Map.of("get", 2, "put", 3, "post", 4, "delete", 5, "options",
             6, "head", 7, "patch", 8);
 
@@ -80,7 +80,7 @@ final class ProtobufDocument {
                 case "path" -> either.message(2, other -> other.message(4, path -> named(parameter, path)
                         .text(5, parameter.path("type")).flag(19, parameter.path("uniqueItems"))));
                 default -> {
-                    // There are no others; the document of an extension server may be wrong.
+                    // Ignore invalid values, which an extension server's document may contain.
                 }
             }
         });

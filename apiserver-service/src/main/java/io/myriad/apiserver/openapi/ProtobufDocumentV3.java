@@ -5,11 +5,11 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A v3 document as protobuf: {@code openapi.v3.Document} of the gnostic project. Written from the JSON form; extensions
- * are embedded as JSON, which is YAML as well.
+ * Encodes a v3 document as gnostic's {@code openapi.v3.Document}. It is converted from the JSON form; vendor extensions
+ * are embedded as JSON, which is valid YAML.
  */
 final class ProtobufDocumentV3 {
-    /** The fields of a path item, by method. */
+    /** The field numbers in a PathItem, by HTTP method. */
     private static final Map<String, Integer> METHODS = Map.of("get", 4, "put", 5, "post", 6, "delete", 7, "options",
             8, "head", 9, "patch", 10);
     private static final String SCHEMA = "schema";
@@ -117,7 +117,7 @@ final class ProtobufDocumentV3 {
         } else if (more.isBoolean()) {
             into.message(32, either -> either.flag(2, more));
         }
-        // The form has no room for objects and lists as defaults.
+        // gnostic's DefaultType cannot represent objects or arrays.
         if (schema.path("default").isValueNode()) {
             JsonNode value = schema.path("default");
             into.message(33, either -> either.decimal(1, value).flag(2, value).text(3, value));

@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 
 import tools.jackson.databind.JsonNode;
 
-/** A protobuf message that is being written. */
+/** A builder for a protobuf message. */
 final class ProtobufMessage {
     private static final int VARINT = 0;
     private static final int FIXED_64 = 1;
@@ -27,7 +27,7 @@ final class ProtobufMessage {
         return delimited(field, inner.bytes());
     }
 
-    /** A text, unless it is absent or empty. */
+    /** Writes a string field unless it is absent or empty. */
     ProtobufMessage text(int field, JsonNode text) {
         return text(field, text.stringValue(""));
     }
@@ -36,7 +36,7 @@ final class ProtobufMessage {
         return text.isEmpty() ? this : delimited(field, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A flag, unless it is absent or false. */
+    /** Writes a bool field unless it is absent or false. */
     ProtobufMessage flag(int field, JsonNode flag) {
         if (flag.booleanValue(false)) {
             varint(field << 3 | VARINT);
@@ -45,7 +45,7 @@ final class ProtobufMessage {
         return this;
     }
 
-    /** A number as a varint, unless it is absent. */
+    /** Writes a varint field unless it is absent. */
     ProtobufMessage integer(int field, JsonNode number) {
         if (number.isNumber()) {
             varint(field << 3 | VARINT);
@@ -54,7 +54,7 @@ final class ProtobufMessage {
         return this;
     }
 
-    /** A number as a double, unless it is absent. */
+    /** Writes a double field unless it is absent. */
     ProtobufMessage decimal(int field, JsonNode number) {
         if (number.isNumber()) {
             varint(field << 3 | FIXED_64);
@@ -64,13 +64,13 @@ final class ProtobufMessage {
         return this;
     }
 
-    /** Writes entries of a map as documents have them: messages of a name and a value. */
+    /** Returns a writer of map entries as gnostic's Named* messages, which have a name and a value. */
     BiConsumer<String, JsonNode> named(int field, BiConsumer<JsonNode, ProtobufMessage> value) {
         return (name, node) -> message(field,
                 entry -> entry.text(1, name).message(2, content -> value.accept(node, content)));
     }
 
-    /** The extensions of a part of a document, embedded as JSON. */
+    /** Writes the vendor extensions ({@code x-*}) of a node, embedded as JSON. */
     void extensions(int field, JsonNode node) {
         BiConsumer<String, JsonNode> entry = named(field, (value, any) -> any.text(2, value.toString()));
         node.forEachEntry((name, value) -> {

@@ -17,12 +17,9 @@ import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
-/**
- * Writes types as JSON schemas, in the dialect of OpenAPI v2 or v3. A type that refers to another takes it along, so the
- * result is closed under references.
- */
+/** Writes types as JSON schemas for OpenAPI v2 or v3. Referenced types are included transitively. */
 final class SchemaWriter {
-    /** The two dialects: where definitions live, and how a reference with a default is written. */
+    /** The OpenAPI versions, which differ in the location of definitions and in references with sibling keywords. */
     enum Dialect {
         V2("#/definitions/"), V3("#/components/schemas/");
 
@@ -42,10 +39,10 @@ final class SchemaWriter {
     private final Map<String, CustomDocument> custom;
 
     /**
-     * @param kindsOfTypes the kinds that a type, by its name, is the form of
-     * @param custom the custom resources by the names of their types and of their lists'
-     * @param extensions what else there is to say of types and fields, by {@code TYPE} and {@code TYPE/FIELD}
-     * @param descriptions what types and fields are for
+     * @param kindsOfTypes the group version kinds of each type, by type name
+     * @param custom the custom resources, by the names of their object and list types
+     * @param extensions additional keywords, by {@code TYPE} and {@code TYPE/FIELD}
+     * @param descriptions the descriptions of types and fields
      */
     SchemaWriter(Dialect dialect, Map<String, List<GroupVersionKind>> kindsOfTypes,
             Map<String, CustomDocument> custom, JsonNode extensions, Descriptions descriptions) {
@@ -65,7 +62,7 @@ final class SchemaWriter {
         return JsonNodeFactory.instance.objectNode().put("$ref", dialect.prefix + type.name());
     }
 
-    /** Every definition that was referred to, by name. */
+    /** Returns the definitions of all referenced types, by name. */
     ObjectNode definitions() {
         for (ObjectType type = pending.poll(); type != null; type = pending.poll()) {
             written.put(type.name(), definition(type));
@@ -156,7 +153,7 @@ final class SchemaWriter {
         return described(extensible(reference(type)), descriptions.ofAllKinds("metadata"));
     }
 
-    /** The same schema for a field that has more to say: in version 3 nothing may stand beside a reference. */
+    /** Returns a schema that can take more keywords: in v3 a {@code $ref} allows no siblings, so it is wrapped. */
     private ObjectNode extensible(ObjectNode schema) {
         if (dialect == Dialect.V2 || !schema.has("$ref")) {
             return schema;
@@ -171,7 +168,7 @@ final class SchemaWriter {
         if (dialect == Dialect.V3 && field.defaultValue() != null) {
             schema.set("default", field.defaultValue());
         }
-        // A list of objects says nothing of how its items merge: nobody changes one.
+        // The items of a List kind have no list type, because lists are never merged.
         if (field.shape() instanceof Shape.ListOf list && !(type.typeMeta() && field.name().equals("items"))) {
             schema.put("x-kubernetes-list-type", switch (list.semantics()) {
                 case ATOMIC -> "atomic";

@@ -102,7 +102,7 @@ public final class CatalogObjects implements AdmittedObjects {
         return isOwn(version) ? served(version).read(json) : JsonReader.read(json, type(version));
     }
 
-    /** Whether the kind is the resource's, and not a subresource's. */
+    /** Whether the kind is that of the resource itself rather than of a subresource. */
     private boolean isOwn(Version version) {
         return served(version).kind().equals(version.kind());
     }

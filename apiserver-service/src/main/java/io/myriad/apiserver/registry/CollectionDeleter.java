@@ -30,7 +30,7 @@ final class CollectionDeleter {
     }
 
     /**
-     * Deletes what {@code query} lists; with a limit in it only one page.
+     * Deletes the objects that match {@code query}; only one page of them if it has a limit.
      *
      * @return the objects as they were listed
      */

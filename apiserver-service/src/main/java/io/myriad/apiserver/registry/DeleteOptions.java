@@ -12,28 +12,28 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 
 /**
- * How something is deleted.
+ * The options of a delete request.
  *
- * @param gracePeriodSeconds how long the object's owner has to terminate it first; null for the kind's default
- * @param uid the uid that the object must have, or null
- * @param resourceVersion the version that the object must have, or null
- * @param orphanDependents the old way to say what becomes of dependents, or null
+ * @param gracePeriodSeconds the grace period; null for the kind's default
+ * @param uid the UID precondition, or null
+ * @param resourceVersion the resource version precondition, or null
+ * @param orphanDependents the deprecated predecessor of {@code propagationPolicy}, or null
  * @param propagationPolicy {@code Orphan}, {@code Background}, {@code Foreground}, or null for the kind's default
- * @param unreadable whether it is an object that the store has but that nobody can read
+ * @param unreadable whether this is an unsafe deletion of a corrupt object
  */
 public record DeleteOptions(@Nullable Long gracePeriodSeconds, @Nullable String uid, @Nullable String resourceVersion,
         @Nullable Boolean orphanDependents, @Nullable String propagationPolicy, boolean unreadable) {
-    /** Nothing was said. */
+    /** The default options. */
     public static final DeleteOptions NONE = new DeleteOptions(null, null, null, null, null, false);
-    /** How clients say {@link #unreadable}. */
+    /** The API field name of {@link #unreadable}. */
     public static final String UNREADABLE = "ignoreStoreReadErrorWithClusterBreakingPotential";
 
     private static final List<String> POLICIES = List.of("Foreground", "Background", "Orphan");
 
     /**
-     * Refuses options that contradict each other or name an unknown policy.
+     * Rejects conflicting options and unknown propagation policies.
      *
-     * @param dryRun what they say of dry runs, which only may be all or nothing
+     * @param dryRun the {@code dryRun} values, of which only {@code All} is valid
      */
     public void validate(JsonNode dryRun) {
         List<FieldError> errors = new ArrayList<>();
@@ -65,7 +65,7 @@ public record DeleteOptions(@Nullable Long gracePeriodSeconds, @Nullable String 
         }
     }
 
-    /** Refuses what only works for a single object. */
+    /** Rejects options that are not allowed for deletecollection. */
     void validateForCollection() {
         if (unreadable) {
             throw invalid(List.of(FieldError.invalid(UNREADABLE, true,

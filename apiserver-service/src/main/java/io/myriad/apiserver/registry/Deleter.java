@@ -20,10 +20,10 @@ import io.myriad.apiserver.storage.CachedObject;
  * object with graceful deletion, such as a pod, is marked and removed by its kubelet with a grace period of 0.
  */
 final class Deleter {
-    /** How often a deletion is tried again because others write the same object. */
+    /** The maximum number of attempts when a deletion conflicts with concurrent writes. */
     private static final int MAX_ATTEMPTS = 32;
 
-    /** Resources whose deletion answers with the object rather than with a Status. */
+    /** Resources whose deletion returns the deleted object rather than a Status. */
     private static final Set<String> ANSWER_WITH_OBJECT = Set.of("pods", "services", "namespaces", "serviceaccounts",
             "persistentvolumes", "persistentvolumeclaims", "podtemplates", "resourcequotas",
             "resourceclaims.resource.k8s.io", "resourceclaimtemplates.resource.k8s.io",
@@ -37,12 +37,12 @@ final class Deleter {
         this.writes = writes;
     }
 
-    /** What one try came to. */
+    /** The outcome of one deletion attempt. */
     private sealed interface Outcome {
-        /** The object has changed meanwhile. */
+        /** The object was modified concurrently. */
         record Changed() implements Outcome {}
 
-        /** Done: {@code shown} is the object to answer with. */
+        /** The attempt succeeded; {@code shown} is the object for the response. */
         record Done(boolean removed, boolean asObject, Result shown) implements Outcome {}
     }
 
@@ -51,7 +51,7 @@ final class Deleter {
         return delete(resource, current(resource, request), request, options);
     }
 
-    /** Deletes the object as {@code known}, which the request names; it is read again only if it has changed since. */
+    /** Deletes an object, starting from the version {@code known}. It is read again only after a conflict. */
     Result delete(ServedResource resource, CachedObject known, WriteRequest request, DeleteOptions options) {
         CachedObject object = known;
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
@@ -178,15 +178,15 @@ final class Deleter {
     }
 
     private enum Mark {
-        /** The kind has no graceful deletion, or it has run out. */
+        /** The kind has no graceful deletion, or the grace period is over. */
         NONE,
         /** The object was marked for graceful deletion, or its period was shortened. */
         GRACEFUL,
-        /** It is being deleted gracefully already, and not later than asked for. */
+        /** A graceful deletion is already pending, with a deadline no later than the requested one. */
         PENDING
     }
 
-    /** Marks the object for graceful deletion where its kind has it. */
+    /** Sets the deletion timestamp and grace period if the kind supports graceful deletion. */
     private Mark mark(ServedResource resource, ObjectNode object, DeleteOptions options) {
         Metadata metadata = Metadata.of(object);
         Long requested = options.gracePeriodSeconds();
@@ -223,7 +223,7 @@ final class Deleter {
         Instant now = writes.now().truncatedTo(ChronoUnit.SECONDS);
         if (earlier.isBefore(now)) {
             earlier = now;
-            // The node confirms the end, unless immediate deletion was requested.
+            // Keep a grace period of one second, so that the kubelet confirms termination, unless 0 was requested.
             period = period == 0 ? 0 : 1;
         }
         metadata.deletionTimestamp(earlier);

@@ -9,22 +9,22 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface FieldOwnership {
     /**
-     * Records that a create, update or patch by a manager made {@code object} out of {@code live}.
+     * Updates the managed fields for a create, update or patch that changed {@code live} into {@code object}.
      *
-     * @param live what was there, or null for a new object
+     * @param live the current object, or null on a create
      */
     void recordUpdate(ServedResource resource, @Nullable ObjectNode live, ObjectNode object, WriteRequest request);
 
     /**
      * Merges an applied configuration.
      *
-     * @param live what is there, or null for a new object
-     * @param force whether fields are taken over from other managers
-     * @throws io.myriad.api.StatusException 409 with a cause for each field that others own
+     * @param live the current object, or null on a create
+     * @param force whether to take ownership of conflicting fields
+     * @throws io.myriad.api.StatusException 409 with one cause per conflicting field
      */
     ObjectNode apply(ServedResource resource, @Nullable ObjectNode live, ObjectNode configuration, boolean force,
             WriteRequest request);
 
-    /** Takes over the times of {@code old}'s entries where nothing but the times differ, so that a no-op stays one. */
+    /** Restores the old managed fields timestamps if nothing else changed, so that a no-op update is not written. */
     void ignoreTimes(ServedResource resource, ObjectNode object, ObjectNode old);
 }

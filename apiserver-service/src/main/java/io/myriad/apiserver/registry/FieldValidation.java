@@ -2,10 +2,10 @@ package io.myriad.apiserver.registry;
 
 /** How unknown and duplicate fields are treated ({@code fieldValidation}). */
 public enum FieldValidation {
-    /** They are dropped. */
+    /** Drop them silently. */
     IGNORE,
-    /** They are dropped and the client is warned. */
+    /** Drop them with a warning. */
     WARN,
-    /** The request is refused. */
+    /** Reject the request. */
     STRICT
 }

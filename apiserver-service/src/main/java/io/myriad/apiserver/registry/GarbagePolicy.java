@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class GarbagePolicy {
     private static final String ORPHAN = "orphan";
     private static final String FOREGROUND = "foregroundDeletion";
-    /** Kinds whose dependents outlive them unless something else is asked for. */
+    /** Resources whose default propagation policy is {@code Orphan}. */
     private static final Set<String> ORPHANS_BY_DEFAULT = Set.of("replicationcontrollers", "jobs.batch");
     /** Kinds that never have dependents. */
     private static final Set<String> WITHOUT_DEPENDENTS = Set.of("events", "events.events.k8s.io");
@@ -63,7 +63,9 @@ final class GarbagePolicy {
         return FOREGROUND.equals(standing(current));
     }
 
-    /** The first of the two finalizers that the object has already; it stands for a policy chosen before. */
+    /**
+     * Returns the object's existing orphan or foregroundDeletion finalizer, which records an earlier policy, or null.
+     */
     private static @Nullable String standing(List<String> current) {
         for (String finalizer : current) {
             if (finalizer.equals(ORPHAN) || finalizer.equals(FOREGROUND)) {

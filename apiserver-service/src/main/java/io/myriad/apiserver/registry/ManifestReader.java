@@ -10,16 +10,13 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 
-/**
- * Makes objects of what administrators write into files: read by type, with defaults, and as valid as those in the API. Only
- * their names are no concern of the API.
- */
+/** Decodes, defaults and validates static manifests like API objects, except for the API's rules on names. */
 public record ManifestReader(ServedResource resource) implements UnaryOperator<ObjectNode> {
     /**
      * Reads a manifest.
      *
-     * @throws StatusException when it is invalid
-     * @throws IllegalArgumentException when it has fields that are unknown
+     * @throws StatusException if it is invalid
+     * @throws IllegalArgumentException if it has unknown fields
      */
     @Override
     public ObjectNode apply(ObjectNode manifest) {

@@ -1,6 +1,6 @@
 package io.myriad.apiserver.registry;
 
-/** The patch languages, by media type. */
+/** The patch types, by media type. */
 public enum PatchType {
     APPLY("application/apply-patch+yaml"),
     JSON("application/json-patch+json"),

@@ -18,9 +18,8 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.StoredKind;
 
 /**
- * Makes writes that change nothing but times, on the encoded object. They are most of what a cluster without other work
- * writes: ten thousand kubelets renew their leases a thousand times per second, and say every five minutes that nothing has
- * changed.
+ * The fast path for writes that change only timestamps, which edits the encoded object. They dominate an idle cluster:
+ * 10,000 kubelets renew their Leases 1,000 times per second and send a status heartbeat every five minutes.
  */
 final class Renewer {
     private final Writes writes;
@@ -32,10 +31,10 @@ final class Renewer {
     }
 
     /**
-     * Updates an object if that is all that an update changes.
+     * Updates an object if only its renewal timestamp changes.
      *
-     * @param sent the object in its envelope
-     * @return the stored object; null when nothing was done, and the update has to go the general way
+     * @param sent the object in its protobuf envelope
+     * @return the stored object; null if the update must take the regular path
      */
     @Nullable
     Result renew(ServedResource resource, byte[] sent, WriteRequest request) {
@@ -58,9 +57,9 @@ final class Renewer {
     }
 
     /**
-     * Patches an object if its conditions' heartbeats are all that a strategic merge patch changes.
+     * Applies a strategic merge patch if it changes only the heartbeat times of conditions.
      *
-     * @return as of {@link #renew}
+     * @return the stored object; null if the patch must take the regular path
      */
     @Nullable
     Result beat(ServedResource resource, byte[] patch, WriteRequest request) {
@@ -77,7 +76,7 @@ final class Renewer {
         });
     }
 
-    /** What a write makes of an object. */
+    /** Computes the new encoded object; null if the fast path does not apply. */
     private interface Change {
         byte @Nullable [] apply(CachedObject current);
     }
@@ -107,7 +106,7 @@ final class Renewer {
         try {
             return change.apply(current);
         } catch (MalformedException | StatusException malformed) {
-            return null; // The general way says what is wrong.
+            return null; // The regular path reports the error.
         }
     }
 }

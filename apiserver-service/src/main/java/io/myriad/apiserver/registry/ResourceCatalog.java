@@ -21,21 +21,21 @@ import io.myriad.api.schema.Resource;
  */
 public final class ResourceCatalog {
     /**
-     * A group and what it serves, in the order in which discovery shows it.
+     * An API group and its resources.
      *
      * @param name empty for the core group
-     * @param preferredVersion what discovery recommends
-     * @param versions by version, in order of preference: the resources, in discovery's order
+     * @param preferredVersion the preferred version in discovery
+     * @param versions the resources in discovery order, by version in order of preference
      */
     public record Group(String name, String preferredVersion, Map<String, List<Resource>> versions) {}
 
     /**
-     * One state of the catalog.
+     * An immutable snapshot of the catalog.
      *
-     * @param groups in discovery's order, the core group first
+     * @param groups the groups in discovery order, the core group first
      * @param served the stored resources
-     * @param virtual resources that are answered without storage: reviews, bindings
-     * @param generation grows with each change
+     * @param virtual the resources without storage, such as reviews and bindings
+     * @param generation incremented on every change
      */
     public record State(List<Group> groups, Map<GroupVersionResource, ServedResource> served,
             Map<GroupVersionResource, Resource> virtual, long generation) {
@@ -44,7 +44,7 @@ public final class ResourceCatalog {
             return served.get(name);
         }
 
-        /** Whether the group is served and has resources that come from no definition. */
+        /** Whether the group is served and has built-in resources. */
         public boolean isBuiltin(String groupName) {
             return group(groupName) instanceof Group found && found.versions().values().stream().flatMap(List::stream)
                     .anyMatch(resource -> !(served(resource.name()) instanceof ServedResource stored
@@ -77,16 +77,16 @@ public final class ResourceCatalog {
         this.state = builtin;
     }
 
-    /** What is served now. */
+    /** Returns the current snapshot. */
     public State state() {
         return state;
     }
 
     /**
-     * Replaces the custom resources.
+     * Replaces all custom resources.
      *
-     * @param custom all of them, by group in the order in which discovery shows them; a group's versions in order of
-     *            preference. They come after the built-in groups, or beside what a built-in group has
+     * @param custom their groups in discovery order, with versions in order of preference; they are listed after the
+     *         built-in groups, or merged into a built-in group of the same name
      */
     public synchronized void replaceCustom(Collection<Group> custom, Collection<ServedResource> resources) {
         Map<GroupVersionResource, ServedResource> served = new HashMap<>(builtin.served());
@@ -109,7 +109,9 @@ public final class ResourceCatalog {
         deletionListeners.add(listener);
     }
 
-    /** Announces that a custom resource, such as {@code widgets.example.com}, is gone in all its versions. */
+    /**
+     * Notifies listeners that a custom resource, such as {@code widgets.example.com}, was removed in all its versions.
+     */
     public void deleted(String groupResource) {
         deletionListeners.forEach(listener -> listener.accept(groupResource));
     }

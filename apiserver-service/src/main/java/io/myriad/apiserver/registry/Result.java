@@ -18,24 +18,24 @@ public sealed interface Result {
     record Stored(int code, ServedResource resource, CachedObject object) implements Result {}
 
     /**
-     * An object as a tree, with {@code apiVersion} and {@code kind}.
+     * A decoded object, with {@code apiVersion} and {@code kind}.
      *
      * @param kind its kind
-     * @param type its type, or null when it can only be written as JSON
-     * @param resource the resource that it belongs to and is printed as, or null
+     * @param type its type, or null if it can only be encoded as JSON
+     * @param resource the resource whose table columns apply, or null
      */
     record Tree(int code, GroupVersionKind kind, @Nullable ObjectType type, ObjectNode object,
             @Nullable ServedResource resource) implements Result {
-        /** An object of a resource that was not stored. */
+        /** Returns a result for an object that was not persisted, as in a dry run. */
         static Tree of(int code, ServedResource resource, ObjectNode object) {
             return new Tree(code, resource.kind(), resource.custom() ? null : resource.type(), object, resource);
         }
     }
 
-    /** A success without an object: {@code details} says what it was about. */
+    /** A success Status; {@code details} identifies the affected object. */
     record Success(int code, Status.@Nullable Details details) implements Result {}
 
-    /** Stored objects. */
+    /** A list of stored objects. */
     record Listing(ServedResource resource, ObjectStorage.ListResult list) implements Result {
         @Override
         public int code() {

@@ -10,13 +10,13 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
 /**
- * Applies the default values of the schema tables. Zero values are not treated as defaults: they only mark fields
- * that are no pointers upstream. Missing structures are not created for the sake of their fields' defaults.
+ * Applies the default values from the schema tables. Zero values are not defaults: they only mark non-pointer fields of
+ * upstream's Go types. Absent structs are not created just to default their fields.
  */
 final class TableDefaults {
     private TableDefaults() {}
 
-    /** Fills in {@code object}, a tree of {@code type}, and everything below. */
+    /** Applies the defaults of {@code type} to {@code object}, recursively. */
     static void apply(ObjectNode object, ObjectType type) {
         for (Field field : type.fields()) {
             JsonNode value = object.get(field.name());

@@ -8,8 +8,8 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.authorization.Authorizer;
 
 /**
- * Deletes objects that nobody can read, because they are damaged or the key is lost that encrypted them. Finalizers,
- * preconditions and admission plugins are left out, for there is nothing that they could look at.
+ * Deletes corrupt objects, which cannot be decoded or decrypted (upstream's unsafe deletion). Finalizers, preconditions
+ * and admission are skipped, since the object cannot be read.
  */
 final class UnreadableDeleter {
     private static final String VERB = "unsafe-delete-ignore-read-errors";

@@ -36,7 +36,7 @@ public interface WriteHooks {
     }
 
     /**
-     * Validates a new object, or an updated status, against other objects and the rights of its writer.
+     * Validates a new object, or a status update, against other objects and the user's permissions.
      *
      * @param old the current object, or null on create
      */

@@ -12,9 +12,9 @@ import io.myriad.apiserver.authentication.User;
  * The parameters of a write.
  *
  * @param user the user
- * @param verb what the request was authorized as, such as {@code patch}
- * @param namespace the namespace of the path, empty for cluster-scoped resources
- * @param name the name of the path, empty on a create
+ * @param verb the verb that was authorized, such as {@code patch}
+ * @param namespace the namespace in the URL, empty for cluster-scoped resources
+ * @param name the name in the URL, empty on a create
  * @param subresource the subresource, or empty
  * @param manager the field manager, from the {@code fieldManager} parameter or the User-Agent
  * @param dryRun whether the request is a dry run

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
-/** Validates SubjectAccessReviews and their relatives. Used once. */
+/** Validates SubjectAccessReviews, including the self and local variants. An instance is used once. */
 final class AccessReviewRules {
     private final List<FieldError> errors = new ArrayList<>();
     private final JsonNode spec;
@@ -17,7 +17,7 @@ final class AccessReviewRules {
         this.spec = spec;
     }
 
-    /** What is wrong with a question about oneself. */
+    /** Validates a SelfSubjectAccessReview. */
     static List<FieldError> ofSelf(JsonNode review) {
         AccessReviewRules rules = new AccessReviewRules(review.path("spec"));
         rules.question();
@@ -26,12 +26,12 @@ final class AccessReviewRules {
         return rules.errors;
     }
 
-    /** What is wrong with a question about somebody else. */
+    /** Validates a SubjectAccessReview. */
     static List<FieldError> ofSubject(JsonNode review) {
         return ofOther(review, "must be empty").errors;
     }
 
-    /** What is wrong with a question about somebody else in the namespace of the request. */
+    /** Validates a LocalSubjectAccessReview in the namespace of the request. */
     static List<FieldError> ofSubjectIn(String namespace, JsonNode review) {
         AccessReviewRules rules = ofOther(review, "must be empty except for namespace");
         JsonNode resource = rules.spec.path("resourceAttributes");
@@ -101,7 +101,7 @@ final class AccessReviewRules {
         }
     }
 
-    /** Operators that are not known are taken: newer clients may have more. */
+    /** Validates a selector requirement. Unknown operators are allowed, since newer clients may send them. */
     private void requirement(JsonNode requirement, String at, boolean labels) {
         String key = requirement.path("key").stringValue("");
         JsonNode values = requirement.path("values");
@@ -122,7 +122,7 @@ final class AccessReviewRules {
                 }
             }
             default -> {
-                // Nothing is known of its values.
+                // The values of an unknown operator cannot be validated.
             }
         }
         if (labels) {

@@ -36,9 +36,9 @@ public final class Reviews {
     private final InstantSource clock;
 
     /**
-     * @param authenticator checks the tokens of token reviews
-     * @param tokens checks service account tokens for the audiences that a review names; null without
-     * @param audiences the audiences that this server stands for
+     * @param authenticator authenticates the tokens of TokenReviews
+     * @param tokens verifies service account tokens against a review's audiences; null if they are disabled
+     * @param audiences this server's API audiences
      */
     public Reviews(Authorizer authorizer, Authenticator authenticator, @Nullable ServiceAccountTokens tokens,
             List<String> audiences, InstantSource clock) {
@@ -58,14 +58,14 @@ public final class Reviews {
     /**
      * Fills in the {@code status} of a review.
      *
-     * @param resource the resource's plural
-     * @param review the decoded review, changed in place
-     * @param user who asks
+     * @param resource the resource's plural name
+     * @param review the decoded review, modified in place
+     * @param user the requesting user
      * @param namespace the request's namespace, or empty
-     * @throws StatusException 422 when the question makes no sense
+     * @throws StatusException 422 if the review is invalid
      */
     public void answer(String resource, ObjectNode review, User user, String namespace) {
-        // Reviews have no identity, but clients see their empty metadata.
+        // Reviews are not persisted, but clients expect an empty metadata object.
         review.withObjectProperty("metadata");
         switch (resource) {
             case "selfsubjectaccessreviews" -> {
@@ -130,7 +130,7 @@ public final class Reviews {
         if (namespace.isEmpty()) {
             throw new StatusException(Status.badRequest("no namespace on request"));
         }
-        // As upstream, which answers without the question.
+        // As upstream, the response has an empty spec.
         review.putObject("spec");
         ObjectNode status = review.putObject("status");
         ArrayNode resources = status.putArray("resourceRules");
@@ -140,7 +140,7 @@ public final class Reviews {
         if (isNode) {
             status.put("evaluationError", "node authorizer does not support user rule resolution");
         }
-        // Rules that several bindings give are said once.
+        // Deduplicate rules that several bindings grant.
         for (Authorizer.Rule rule : new LinkedHashSet<>(authorizer.rulesFor(user, namespace))) {
             if (!rule.resources().isEmpty()) {
                 ObjectNode row = resources.addObject();
@@ -181,7 +181,7 @@ public final class Reviews {
             user = authenticator.authenticate(new Authenticator.Credentials(List.of(), token));
             accepted.addAll(audiences);
         }
-        // The token goes back to nobody, and an unknown one is told apart from a missing one only by its error.
+        // The status never contains the token; an invalid token differs from a missing one only in the error.
         ObjectNode status = review.putObject("status");
         if (user == null || user.name().equals(User.ANONYMOUS.name())) {
             status.putObject("user");

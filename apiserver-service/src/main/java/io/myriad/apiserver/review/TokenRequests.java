@@ -32,7 +32,7 @@ public final class TokenRequests {
     private final List<String> audiences;
     private final InstantSource clock;
 
-    /** @param audiences the audiences of requests that name none */
+    /** @param audiences the default audiences for requests that specify none */
     public TokenRequests(TokenIssuer issuer, List<String> audiences, InstantSource clock) {
         this.clock = clock;
         this.issuer = issuer;
@@ -40,15 +40,15 @@ public final class TokenRequests {
     }
 
     /**
-     * Gives a request that was sent the defaults of its kind, and records who set its fields.
+     * Applies defaults to a TokenRequest and sets its managed fields.
      *
-     * @param manager the field manager that sent it
+     * @param manager the field manager of the request
      */
     public void prepare(ObjectNode request, ObjectType type, String manager) {
         ObjectNode spec = request.withObjectProperty("spec");
         for (String field : List.of("audiences", "boundObjectRef")) {
             if (!spec.hasNonNull(field)) {
-                spec.remove(field); // clients send null, which nobody owns
+                spec.remove(field); // clients send null, which must not be recorded in the managed fields
             }
         }
         if (!spec.hasNonNull("expirationSeconds")) {
@@ -66,10 +66,10 @@ public final class TokenRequests {
     /**
      * Fills in the request's metadata, audiences and status.
      *
-     * @param request the decoded and defaulted TokenRequest, changed in place
+     * @param request the decoded and defaulted TokenRequest, modified in place
      * @param account the ServiceAccount that the token is for
-     * @param admission has the last word on the valid request, before a token is issued
-     * @param warnings takes warnings for the client
+     * @param admission runs validating admission before the token is issued
+     * @param warnings receives warnings for the client
      */
     public void answer(ObjectNode request, ObjectNode account, Runnable admission, Consumer<String> warnings) {
         JsonNode owner = account.path("metadata");
@@ -90,7 +90,7 @@ public final class TokenRequests {
         metadata.put("creationTimestamp", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    /** What the body says of the account must be true of the one that the path names. */
+    /** Requires that the name, namespace and UID in the body, if set, match the service account in the URL. */
     private static void requireAccount(JsonNode sent, JsonNode account) {
         String name = account.path("name").stringValue("");
         for (String field : List.of("name", "namespace")) {

@@ -1,6 +1,6 @@
 /**
- * Resources that are answered and not stored: SubjectAccessReview and its relatives, SelfSubjectReview, TokenReview
- * and TokenRequest.
+ * Create-only resources that are not persisted: the SubjectAccessReview variants, SelfSubjectReview, TokenReview and
+ * TokenRequest.
  */
 @NullMarked
 package io.myriad.apiserver.review;
