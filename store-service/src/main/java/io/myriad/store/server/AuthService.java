@@ -90,7 +90,7 @@ final class AuthService {
     }
 
     private void propose(Command command, byte[] payload, Responder responder) {
-        member.propose(command, payload, null, currentLoop.get(), responder);
+        responder.propose(member, command, payload, null, currentLoop.get());
     }
 
     private void enable(byte[] request, Responder responder) {

@@ -170,7 +170,7 @@ final class Cluster {
         byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
         for (Member member : current().list()) {
             if (member.getID() != self) {
-                log.ask(member.getID(), StoreMember.REMOVED, request, answer -> {
+                log.ask(member.getID(), PeerRequests.REMOVED, request, answer -> {
                     if (answer != null && answer.length == 1 && answer[0] == 1) {
                         removed();
                     }

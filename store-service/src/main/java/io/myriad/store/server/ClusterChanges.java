@@ -92,7 +92,7 @@ final class ClusterChanges {
         } else if (leading || !log.leadership().known()) {
             retrying.accept(StoreError.NOT_LEADER, MemberAddResponse.getDefaultInstance());
         } else {
-            log.askLeader(StoreMember.CHANGE, encode(command, request), bytes -> receive(bytes, retrying));
+            log.askLeader(PeerRequests.CHANGE, encode(command, request), bytes -> receive(bytes, retrying));
         }
     }
 
@@ -181,7 +181,7 @@ final class ClusterChanges {
             propose(null, Command.MEMBER_PROMOTE, request, null, counted);
             return;
         }
-        log.ask(id, StoreMember.APPLIED, new byte[0], bytes -> {
+        log.ask(id, PeerRequests.APPLIED, new byte[0], bytes -> {
             boolean ready = bytes != null && bytes.length == Long.BYTES
                     && MembershipRules.isReady(ByteBuffer.wrap(bytes).getLong(), log.appliedIndex());
             StoreError refusal = options.reconfiguration().strict() ? MembershipRules.mayPromote(members) : null;

@@ -35,9 +35,6 @@ import io.myriad.store.grpc.GrpcSettings;
  */
 public final class GrpcEndpoint implements AutoCloseable {
 
-    /** How much larger than the largest request a message may be, as in etcd. */
-    static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
-
     private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
     private static final int MAX_HEADER_BYTES = 64 * 1024;
     private static final long SHUTDOWN_GRACE_MILLIS = 500;
@@ -125,7 +122,8 @@ public final class GrpcEndpoint implements AutoCloseable {
     }
 
     private static GrpcSettings settings(StoreMember member, ClientLimits limits) {
-        return new GrpcSettings(member.options().requests().bytes() + MESSAGE_OVERHEAD_BYTES, MAX_HEADER_BYTES,
+        return new GrpcSettings(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES,
+                MAX_HEADER_BYTES,
                 FLOW_CONTROL_WINDOW_BYTES, limits.maxCalls(), limits.maxResets(), ClientLimits.RESET_WINDOW_SECONDS,
                 limits.pingMillis(), SHUTDOWN_GRACE_MILLIS);
     }
@@ -133,7 +131,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static Server inProcess(String name, List<ServerServiceDefinition> services, StoreMember member,
             StoreMetrics metrics) throws IOException {
         return InProcessServerBuilder.forName(name).directExecutor().addServices(services)
-                .maxInboundMessageSize(member.options().requests().bytes() + MESSAGE_OVERHEAD_BYTES)
+                .maxInboundMessageSize(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES)
                 .addStreamTracerFactory(metrics.tracer()).build().start();
     }
 

@@ -59,7 +59,7 @@ final class HttpEndpoint {
     HttpEndpoint(StoreMember member, StoreMetrics metrics, ClientConnections connections, JsonGateway gateway) {
         this.gateway = gateway;
         // Base64 takes four bytes for three.
-        this.maxGatewayBytes = member.options().requests().bytes() / 3 * 4 + GrpcEndpoint.MESSAGE_OVERHEAD_BYTES;
+        this.maxGatewayBytes = member.options().requests().bytes() / 3 * 4 + RequestLimits.MESSAGE_OVERHEAD_BYTES;
         this.member = member;
         this.connections = connections;
         this.metrics = metrics;
@@ -152,9 +152,9 @@ final class HttpEndpoint {
     private void version(QueryStringDecoder query, BiConsumer<Content, HttpResponseStatus> answer) {
         answer.accept(
                 new Content(JSON,
-                        "{\"etcdserver\":\"" + MaintenanceService.ETCD_VERSION + "\",\"etcdcluster\":\""
-                                + MaintenanceService.STORAGE_VERSION
-                                + "\",\"storage\":\"" + MaintenanceService.STORAGE_VERSION + "\"}"),
+                        "{\"etcdserver\":\"" + Versions.SERVER + "\",\"etcdcluster\":\""
+                                + Versions.STORAGE
+                                + "\",\"storage\":\"" + Versions.STORAGE + "\"}"),
                 HttpResponseStatus.OK);
     }
 

@@ -195,12 +195,12 @@ final class KvService {
     private void propose(Command command, byte[] request, Operation operation, Responder responder) {
         Executor loop = currentLoop.get();
         if (member.machine().hasRoomForAnyAnswer()) {
-            member.propose(command, request, operation, loop, responder);
+            responder.propose(member, command, request, operation, loop);
             return;
         }
         Runnable proposal = () -> {
             if (member.machine().hasRoomForAnswer(operation)) {
-                member.propose(command, request, operation, loop, responder);
+                responder.propose(member, command, request, operation, loop);
             } else {
                 answer(responder, () -> permitted(responder.caller(), operation, () -> StoreError.RESPONSE_TOO_LARGE));
             }
@@ -229,7 +229,7 @@ final class KvService {
 
     private void compact(byte[] request, Responder responder) {
         if (!Methods.parse(CompactionRequest.parser(), request).getPhysical()) {
-            member.propose(Command.COMPACT, request, null, currentLoop.get(), responder);
+            responder.propose(member, Command.COMPACT, request, null, currentLoop.get());
             return;
         }
         member.propose(responder.caller(), Command.COMPACT, request, null, reply -> {

@@ -15,9 +15,6 @@ import io.myriad.store.state.StoreError;
  */
 final class LeaseCalls {
 
-    private static final byte RENEW = 2;
-    private static final byte REMAINING = 3;
-
     private final ReplicatedLog log;
     private final Forwarding leader;
     private final LeaderRequests leaderRequests;
@@ -46,12 +43,12 @@ final class LeaseCalls {
 
     /** Renews a lease and returns its TTL in seconds, 0 if it does not exist; or an error. */
     void renew(long id, Callback callback) {
-        ask(RENEW, id, callback);
+        ask(PeerRequests.RENEW, id, callback);
     }
 
     /** Returns the remaining seconds of a lease, -1 if it does not exist; or an error. */
     void remaining(long id, Callback callback) {
-        ask(REMAINING, id, callback);
+        ask(PeerRequests.TIME_TO_LIVE, id, callback);
     }
 
     private void ask(byte request, long id, Callback callback) {
@@ -91,7 +88,7 @@ final class LeaseCalls {
     }
 
     private void handle(byte request, long id, Callback callback) {
-        if (request == RENEW) {
+        if (request == PeerRequests.RENEW) {
             leases.renew(id, callback);
         } else {
             leases.remaining(id, callback);
@@ -100,7 +97,7 @@ final class LeaseCalls {
 
     /** Handles a request of another member. An empty response means failure, or that it is not a lease request. */
     void respond(byte request, byte[] body, Consumer<byte[]> callback) {
-        if (request != RENEW && request != REMAINING || body.length != Long.BYTES) {
+        if (request != PeerRequests.RENEW && request != PeerRequests.TIME_TO_LIVE || body.length != Long.BYTES) {
             callback.accept(new byte[0]);
             return;
         }

@@ -56,14 +56,14 @@ final class LeaseService {
     private void grant(byte[] request, Responder responder) {
         LeaseGrantRequest grant = Methods.parse(LeaseGrantRequest.parser(), request);
         long id = grant.getID() == 0 ? member.newLeaseId() : grant.getID();
-        member.propose(Command.LEASE_GRANT, new LeaseRequest(grant.getTTL(), id).payload(), null, currentLoop.get(),
-                responder);
+        responder.propose(member, Command.LEASE_GRANT, new LeaseRequest(grant.getTTL(), id).payload(), null,
+                currentLoop.get());
     }
 
     private void revoke(byte[] request, Responder responder) {
         LeaseRevokeRequest revoke = Methods.parse(LeaseRevokeRequest.parser(), request);
-        member.propose(Command.LEASE_REVOKE, new LeaseRequest(revoke.getID(), 0).payload(), null, currentLoop.get(),
-                responder);
+        responder.propose(member, Command.LEASE_REVOKE, new LeaseRequest(revoke.getID(), 0).payload(), null,
+                currentLoop.get());
     }
 
     private void timeToLive(byte[] request, Responder responder) {

@@ -39,11 +39,6 @@ import io.myriad.store.state.StoreMachine;
 /** {@code etcdserverpb.Maintenance}. */
 final class MaintenanceService {
 
-    /** The version whose API this is: clients decide by it what they may call. */
-    static final String ETCD_VERSION = "3.7.3";
-    static final String STORAGE_VERSION = "3.7.0";
-
-    private static final String CLUSTER_VERSION = "3.7";
     private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){0,2}([-+].*)?");
 
     private final StoreMember member;
@@ -87,8 +82,8 @@ final class MaintenanceService {
         ReplicatedLog.Leadership leadership = member.log().leadership();
         DatabaseSize size = member.databaseSize();
         StatusResponse.Builder response = StatusResponse.newBuilder().setHeader(Headers.of(member))
-                .setVersion(ETCD_VERSION)
-                .setStorageVersion(STORAGE_VERSION).setDbSize(size.fileBytes())
+                .setVersion(Versions.SERVER)
+                .setStorageVersion(Versions.STORAGE).setDbSize(size.fileBytes())
                 .setDbSizeInUse(size.usedBytes())
                 .setLeader(leadership.leaderId()).setIsLearner(member.cluster().isLearner())
                 .setRaftIndex(member.log().committedIndex()).setRaftTerm(member.term())
@@ -112,7 +107,7 @@ final class MaintenanceService {
     private void alarm(byte[] request, Responder responder) {
         AlarmRequest alarm = Methods.parse(AlarmRequest.parser(), request);
         if (alarm.getAction() != AlarmRequest.AlarmAction.GET) {
-            member.propose(Command.ALARM, request, null, currentLoop.get(), responder);
+            responder.propose(member, Command.ALARM, request, null, currentLoop.get());
             return;
         }
         member.awaitRead(failure -> {
@@ -194,7 +189,7 @@ final class MaintenanceService {
         DowngradeRequest downgrade = Methods.parse(DowngradeRequest.parser(), request);
         switch (downgrade.getAction()) {
             case CANCEL -> responder.answer(DowngradeResponse.newBuilder().setHeader(Headers.of(member))
-                    .setVersion(CLUSTER_VERSION).build());
+                    .setVersion(Versions.CLUSTER).build());
             case VALIDATE, ENABLE -> responder.fail(VERSION.matcher(downgrade.getVersion()).matches()
                     ? StoreError.INVALID_DOWNGRADE_TARGET
                     : StoreError.WRONG_DOWNGRADE_FORMAT);

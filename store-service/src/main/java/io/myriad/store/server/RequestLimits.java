@@ -9,6 +9,9 @@ import io.myriad.flags.Flags;
  * @param txnOperations operations in a transaction
  */
 public record RequestLimits(int bytes, int txnOperations) {
+    /** How much larger than the largest request a gRPC message may be, as in etcd. */
+    static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
+
     static RequestLimits of(Flags flags) {
         return new RequestLimits(flags.integer("--max-request-bytes", 1, 512 << 20),
                 flags.integer("--max-txn-ops", 1, 1 << 20));

@@ -1,10 +1,15 @@
 package io.myriad.store.server;
 
+import java.util.concurrent.Executor;
+
 import com.google.protobuf.MessageLite;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.state.Caller;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.Operation;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
@@ -50,4 +55,10 @@ final class Responder {
     }
 
     boolean isCancelled() { return observer.isCancelled(); }
+
+    /** Proposes the caller's operation and sends its reply on {@code origin}. */
+    void propose(StoreMember member, Command command, byte[] payload, @Nullable Operation decoded,
+            @Nullable Executor origin) {
+        member.propose(command, payload, decoded, caller, origin, this::isCancelled, this::answer);
+    }
 }

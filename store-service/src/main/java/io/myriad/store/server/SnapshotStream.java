@@ -27,7 +27,7 @@ final class SnapshotStream {
 
     /** As etcd's. */
     private static final int CHUNK_BYTES = 32 << 10;
-    private static final byte[] STORAGE_VERSION = MaintenanceService.STORAGE_VERSION
+    private static final byte[] STORAGE_VERSION = Versions.STORAGE
             .getBytes(StandardCharsets.UTF_8);
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
 

@@ -58,20 +58,12 @@ import io.myriad.store.value.ExternalValues;
 public final class StoreMember implements AutoCloseable {
 
     /** The version of etcd that this store is compatible with. */
-    public static final String ETCD_VERSION = MaintenanceService.ETCD_VERSION;
+    public static final String ETCD_VERSION = Versions.SERVER;
 
     /** Threads for reads that would block an event loop too long, and the length of their queue. */
     static final int READER_THREADS = 2;
     static final int MAX_WAITING_READS = 10_000;
 
-    /** Requests between members; 2 and 3 are those of {@link LeaseCalls}, 4 is {@link PeerTransport#MEMBERS}. Asks whether a member was removed. */
-    static final byte REMOVED = 5;
-    /** Asks for the applied index. */
-    static final byte APPLIED = 6;
-    /** Forwards a membership change to the leader. */
-    static final byte CHANGE = 7;
-    /** Asks for the checksum of the keys up to a revision. */
-    static final byte CHECKSUM = 8;
     private static final long TICK_MILLIS = 250;
     /** Name of the page file in the Raft directory. */
     public static final String PAGE_FILE = "state.pages";
@@ -173,7 +165,8 @@ public final class StoreMember implements AutoCloseable {
         this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);
         this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
                 () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
-                (id, request) -> log.ask(id, CHECKSUM, request.body(), request.answer()), machine::view, readers,
+                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.answer()), machine::view,
+                readers,
                 reads::await, this::raiseCorruption, nanoTime);
         this.idleLog = new IdleLog(log::fileBytes, log::writtenBytes,
                 () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
@@ -380,15 +373,6 @@ public final class StoreMember implements AutoCloseable {
         return machine.header().field(view().revision(), term());
     }
 
-    /**
-     * Proposes an operation of a client and replies on {@code origin}. It is dropped if the client disconnects before it
-     * is sent.
-     */
-    void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Executor origin,
-            Responder responder) {
-        propose(command, payload, decoded, responder.caller(), origin, responder::isCancelled, responder::answer);
-    }
-
     /** Proposes an operation on behalf of a client; {@code decoded} is the payload if it is a key operation. */
     void propose(Caller caller, Command command, byte[] payload, @Nullable Operation decoded,
             Consumer<Reply> completion) {
@@ -400,8 +384,14 @@ public final class StoreMember implements AutoCloseable {
         propose(command, payload, null, null, null, () -> false, completion);
     }
 
-    /** @param caller the user whose permissions apply; null: the member itself */
-    private void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
+    /**
+     * Proposes an operation.
+     *
+     * @param caller the user whose permissions apply; null: the member itself
+     * @param origin runs the completion; null: any thread
+     * @param abandoned whether the client has disconnected; the operation is then dropped unless it was already sent
+     */
+    void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
             @Nullable Executor origin, BooleanSupplier abandoned, Consumer<Reply> completion) {
         if (payload.length > options.requests().bytes()) {
             completion.accept(StoreError.REQUEST_TOO_LARGE);
@@ -456,11 +446,12 @@ public final class StoreMember implements AutoCloseable {
     /** Handles a request of another member; an empty response means failure. */
     private void answerMember(byte request, byte[] body, Consumer<byte[]> answer) {
         switch (request) {
-            case PeerTransport.MEMBERS -> answer.accept(cluster.answerMembers());
-            case REMOVED -> answer.accept(cluster.answerWhetherRemoved(body));
-            case APPLIED -> answer.accept(ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
-            case CHANGE -> changes.respond(body, answer);
-            case CHECKSUM -> corruption.answer(body, answer);
+            case PeerRequests.MEMBERS -> answer.accept(cluster.answerMembers());
+            case PeerRequests.REMOVED -> answer.accept(cluster.answerWhetherRemoved(body));
+            case PeerRequests.APPLIED ->
+                answer.accept(ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
+            case PeerRequests.CHANGE -> changes.respond(body, answer);
+            case PeerRequests.CHECKSUM -> corruption.answer(body, answer);
             default -> leaseCalls.respond(request, body, answer);
         }
     }

@@ -148,7 +148,7 @@ public final class StoreMetrics {
                 member::failedProposals);
         registry.gauge("etcd_server_version",
                 "Which version is running. 1 for 'server_version' label with current version.",
-                "server_version=\"" + MaintenanceService.ETCD_VERSION + "\"", () -> 1);
+                "server_version=\"" + Versions.SERVER + "\"", () -> 1);
         registry.gauge("etcd_server_id",
                 "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
                 "server_id=\"" + Long.toHexString(member.bootstrap().self().id()) + "\"", () -> 1);
@@ -210,8 +210,8 @@ public final class StoreMetrics {
         registry.gauge("etcd_cluster_version",
                 "Which version is running. 1 for 'cluster_version' label with current cluster version",
                 "cluster_version=\""
-                        + MaintenanceService.STORAGE_VERSION.substring(0,
-                                MaintenanceService.STORAGE_VERSION.lastIndexOf('.'))
+                        + Versions.STORAGE.substring(0,
+                                Versions.STORAGE.lastIndexOf('.'))
                         + "\"",
                 () -> 1);
         registry.gauge("etcd_server_is_learner", "Whether or not this member is a learner. 1 if is, 0 otherwise.",

@@ -98,7 +98,7 @@ public final class Succession {
     private @Nullable StoreError ask(String url, byte[] body) throws InterruptedException {
         URI uri = URI.create(url);
         byte[] answer = MemberQuery.ask(cluster.getHeader().getClusterId(),
-                InetSocketAddress.createUnresolved(uri.getHost(), uri.getPort()), tls, StoreMember.CHANGE, body);
+                InetSocketAddress.createUnresolved(uri.getHost(), uri.getPort()), tls, PeerRequests.CHANGE, body);
         StoreError[] refusal = {null};
         ClusterChanges.receive(answer, (error, changed) -> {
             refusal[0] = error;

@@ -79,7 +79,7 @@ final class WatchResponses implements WatchSink {
         byte[] header = member.machine().header().field(revision, member.term());
         boolean previous = watcher.spec().previous();
         WireMessage all = message(header, watcher.id(), events, 0, count, previous, false);
-        long limit = member.options().requests().bytes() + (long) GrpcEndpoint.MESSAGE_OVERHEAD_BYTES;
+        long limit = member.options().requests().bytes() + (long) RequestLimits.MESSAGE_OVERHEAD_BYTES;
         if (!watcher.spec().fragment() || all.size() < limit || count < 2) {
             send(all);
             return;
