@@ -22,7 +22,7 @@ final class AutoscalerKind {
 
     private AutoscalerKind() {}
 
-    static Strategy strategy() {
+    static Strategy create() {
         return DeclaredStrategy.withStatus().generation().defaults(AutoscalerKind::defaults)
                 .rules(check -> rules(check.at("spec"))).createRules(check -> apiVersion(check.at("spec")))
                 .updateRules((check, old) -> {

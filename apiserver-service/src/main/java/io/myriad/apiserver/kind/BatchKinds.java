@@ -8,11 +8,10 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.FieldError;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.CronSchedule;
 
-/** Jobs and cron jobs. */
+/** The strategies of Jobs and CronJobs. */
 final class BatchKinds {
     private static final String CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
     private static final String JOB_NAME = "batch.kubernetes.io/job-name";
@@ -40,7 +39,7 @@ final class BatchKinds {
 
     private static void jobDefaults(ObjectNode job) {
         ObjectNode spec = Defaults.object(job, "spec");
-        labelAsPods(job, spec.path("template").path("metadata").path("labels"));
+        PodTemplateRules.labelAsPods(job, spec.path("template").path("metadata").path("labels"));
         boolean onePod = Defaults.absent(spec, "completions") && Defaults.absent(spec, "parallelism");
         if (onePod) {
             spec.put("completions", 1);
@@ -87,20 +86,13 @@ final class BatchKinds {
         if (!selected.has(CONTROLLER_UID)) {
             selected.put(CONTROLLER_UID, uid);
         }
-        labelAsPods(job, labels);
+        PodTemplateRules.labelAsPods(job, labels);
     }
 
     /**
      * Upstream labels a workload like its pods when it has no labels of its own. Both share them, so that the workload also gets
      * those that are added for its selector.
      */
-    private static void labelAsPods(ObjectNode workload, JsonNode labels) {
-        ObjectNode metadata = Defaults.object(workload, "metadata");
-        if (metadata.path("labels").isEmpty() && !labels.isEmpty()) {
-            metadata.set("labels", labels);
-        }
-    }
-
     private static void selector(Check spec) {
         Check selector = spec.at("selector");
         if (!selector.present()) {
@@ -189,56 +181,5 @@ final class BatchKinds {
         if (schedule.text().contains("TZ")) {
             schedule.invalid("cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
         }
-    }
-
-    static Strategy controllerRevision() {
-        return DeclaredStrategy.plain().rules(check -> check.at("revision").min(0)).createRules(check -> {
-            if (!check.at("data").value().isObject()) {
-                check.at("data").add(FieldError.required("data", "data must be a valid JSON object"));
-            }
-        }).updateRules((check, old) -> check.at("data").unchanged(old.path("data")));
-    }
-
-    static Strategy replicationController() {
-        return DeclaredStrategy.withStatus().generation().named(NameRule.FINAL_SUBDOMAIN).defaults(object -> {
-            ObjectNode spec = Defaults.object(object, "spec");
-            PodSpecDefaults.ofTemplate(spec.path("template"));
-            Defaults.number(spec, "replicas", 1);
-            JsonNode labels = spec.path("template").path("metadata").path("labels");
-            if (!labels.isEmpty()) {
-                if (spec.path("selector").isEmpty()) {
-                    spec.set("selector", labels.deepCopy());
-                }
-                labelAsPods(object, labels);
-            }
-        }).drops(object -> DisabledFields.dropFromPod(object.path("spec").path("template"))).rules(check -> {
-            Check spec = check.at("spec");
-            spec.at("replicas").min(0);
-            spec.at("minReadySeconds").min(0);
-            spec.at("selector").required();
-            Check template = spec.at("template");
-            if (!template.present()) {
-                template.required();
-                return;
-            }
-            Check labels = template.at("metadata").at("labels");
-            boolean matches = spec.at("selector").value().propertyStream()
-                    .allMatch(entry -> entry.getValue().equals(labels.key(entry.getKey()).value()));
-            if (!matches) {
-                labels.invalid("`selector` does not match template `labels`");
-            }
-            PodTemplateRules.replacedPods(template);
-        }).warnsOfChange(PodTemplateRules::warnings)
-                .statusRules((check, old) -> PodTemplateRules.replicas(check.at("status"), old.path("status"),
-                        "fullyLabeledReplicas", "readyReplicas", "availableReplicas"))
-                .selectable(Map.of("status.replicas", List.of("status", "replicas")));
-    }
-
-    static Strategy podTemplate() {
-        return DeclaredStrategy.plain().generation()
-                .defaults(object -> PodSpecDefaults.ofTemplate(Defaults.object(object, "template")))
-                .drops(object -> DisabledFields.dropFromPod(object.path("template")))
-                .rules(check -> PodSpecValidation.validateTemplate(check.at("template")))
-                .warnsOfChange((object, old) -> PodTemplateRules.templateWarnings(object, old, "template"));
     }
 }

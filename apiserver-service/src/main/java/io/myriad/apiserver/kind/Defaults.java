@@ -9,7 +9,7 @@ import tools.jackson.databind.node.StringNode;
 import io.myriad.api.value.Quantity;
 
 /** Sets missing fields. Null counts as missing, as it does for upstream's decoder. */
-final class Defaults {
+public final class Defaults {
     private Defaults() {}
 
     static void text(ObjectNode object, String field, String value) {
@@ -46,7 +46,7 @@ final class Defaults {
     }
 
     /** The object of a field, made when absent. */
-    static ObjectNode object(ObjectNode object, String field) {
+    public static ObjectNode object(ObjectNode object, String field) {
         return object.path(field) instanceof ObjectNode found ? found : object.putObject(field);
     }
 

@@ -12,7 +12,7 @@ final class MigrationKind {
 
     private MigrationKind() {}
 
-    static Strategy strategy() {
+    static Strategy create() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check resource = check.at("spec").at("resource");
             resource.at("resource").required("resource is required to be set").joined(Names::dns1035Label, ",");

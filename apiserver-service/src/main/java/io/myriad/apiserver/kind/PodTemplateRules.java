@@ -8,6 +8,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.selector.LabelSelector;
@@ -179,6 +180,14 @@ final class PodTemplateRules {
             if (status.at(field).value().isNumber()) {
                 status.at(field).min(0);
             }
+        }
+    }
+
+    /** Gives a workload without labels the labels of its pod template. */
+    static void labelAsPods(ObjectNode workload, JsonNode labels) {
+        ObjectNode metadata = Defaults.object(workload, "metadata");
+        if (metadata.path("labels").isEmpty() && !labels.isEmpty()) {
+            metadata.set("labels", labels);
         }
     }
 }

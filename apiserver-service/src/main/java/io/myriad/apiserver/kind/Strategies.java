@@ -66,8 +66,8 @@ public final class Strategies {
         put("", "ResourceQuota", QuotaKinds.resourceQuota());
         put("", "Event", EventKinds.core(eventSeconds));
         put("events.k8s.io", "Event", EventKinds.events(eventSeconds));
-        put("", "PodTemplate", BatchKinds.podTemplate());
-        put("", "ReplicationController", BatchKinds.replicationController());
+        put("", "PodTemplate", PodTemplateStrategy.create());
+        put("", "ReplicationController", ReplicationControllerStrategy.create());
         put("", "PersistentVolume", VolumeKinds.volume(clock));
         put("", "PersistentVolumeClaim", VolumeKinds.claim());
     }
@@ -77,19 +77,19 @@ public final class Strategies {
         put("apps", "ReplicaSet", new ReplicaSetStrategy());
         put("apps", "DaemonSet", new DaemonSetStrategy());
         put("apps", "StatefulSet", new StatefulSetStrategy());
-        put("apps", "ControllerRevision", BatchKinds.controllerRevision());
+        put("apps", "ControllerRevision", ControllerRevisionStrategy.create());
         put("batch", "Job", BatchKinds.job());
         put("batch", "CronJob", BatchKinds.cronJob());
-        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerKind.strategy());
+        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerKind.create());
     }
 
     private void network() {
-        put("discovery.k8s.io", "EndpointSlice", NetworkKinds.endpointSlice());
-        put("networking.k8s.io", "Ingress", NetworkKinds.ingress());
-        put("networking.k8s.io", "IngressClass", NetworkKinds.ingressClass());
-        put("networking.k8s.io", "NetworkPolicy", NetworkKinds.networkPolicy());
-        put("networking.k8s.io", "IPAddress", NetworkKinds.ipAddress());
-        put("networking.k8s.io", "ServiceCIDR", NetworkKinds.serviceCidr());
+        put("discovery.k8s.io", "EndpointSlice", EndpointSliceStrategy.create());
+        put("networking.k8s.io", "Ingress", IngressStrategies.ingress());
+        put("networking.k8s.io", "IngressClass", IngressStrategies.ingressClass());
+        put("networking.k8s.io", "NetworkPolicy", NetworkPolicyStrategy.create());
+        put("networking.k8s.io", "IPAddress", IpAllocationStrategies.ipAddress());
+        put("networking.k8s.io", "ServiceCIDR", IpAllocationStrategies.serviceCidr());
     }
 
     private void storage(InstantSource clock) {
@@ -107,30 +107,30 @@ public final class Strategies {
     }
 
     private void policy() {
-        put("policy", "PodDisruptionBudget", PolicyKinds.disruptionBudget());
-        put("scheduling.k8s.io", "PriorityClass", PolicyKinds.priorityClass());
-        put("coordination.k8s.io", "Lease", PolicyKinds.lease());
-        put("node.k8s.io", "RuntimeClass", PolicyKinds.runtimeClass());
+        put("policy", "PodDisruptionBudget", PodDisruptionBudgetStrategy.create());
+        put("scheduling.k8s.io", "PriorityClass", PriorityClassStrategy.create());
+        put("coordination.k8s.io", "Lease", LeaseStrategy.create());
+        put("node.k8s.io", "RuntimeClass", RuntimeClassStrategy.create());
         put("flowcontrol.apiserver.k8s.io", "FlowSchema", FlowControlKinds.flowSchema());
         put("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration", FlowControlKinds.priorityLevel());
-        put("rbac.authorization.k8s.io", "Role", PolicyKinds.role(false));
-        put("rbac.authorization.k8s.io", "ClusterRole", PolicyKinds.role(true));
-        put("rbac.authorization.k8s.io", "RoleBinding", PolicyKinds.binding(false));
-        put("rbac.authorization.k8s.io", "ClusterRoleBinding", PolicyKinds.binding(true));
+        put("rbac.authorization.k8s.io", "Role", RbacStrategies.role(false));
+        put("rbac.authorization.k8s.io", "ClusterRole", RbacStrategies.role(true));
+        put("rbac.authorization.k8s.io", "RoleBinding", RbacStrategies.binding(false));
+        put("rbac.authorization.k8s.io", "ClusterRoleBinding", RbacStrategies.binding(true));
     }
 
     private void extensions(InstantSource clock) {
         String admission = "admissionregistration.k8s.io";
-        put(admission, "ValidatingWebhookConfiguration", ExtensionKinds.webhooks(false));
-        put(admission, "MutatingWebhookConfiguration", ExtensionKinds.webhooks(true));
+        put(admission, "ValidatingWebhookConfiguration", WebhookStrategies.webhooks(false));
+        put(admission, "MutatingWebhookConfiguration", WebhookStrategies.webhooks(true));
         put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyKinds.policy(false));
         put(admission, "MutatingAdmissionPolicy", AdmissionPolicyKinds.policy(true));
         put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(false));
         put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(true));
-        put("apiregistration.k8s.io", "APIService", ExtensionKinds.apiService(clock));
+        put("apiregistration.k8s.io", "APIService", ApiServiceStrategy.create(clock));
         put("certificates.k8s.io", "CertificateSigningRequest", new SigningRequestStrategy(clock));
         put("certificates.k8s.io", "ClusterTrustBundle", CertificateKinds.trustBundle());
         put("certificates.k8s.io", "PodCertificateRequest", CertificateKinds.podCertificateRequest(clock));
-        put("storagemigration.k8s.io", "StorageVersionMigration", MigrationKind.strategy());
+        put("storagemigration.k8s.io", "StorageVersionMigration", MigrationKind.create());
     }
 }

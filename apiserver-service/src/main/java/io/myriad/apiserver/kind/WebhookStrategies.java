@@ -1,7 +1,5 @@
 package io.myriad.apiserver.kind;
 
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,12 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
-import io.myriad.api.value.Timestamps;
 import io.myriad.cel.ExpressionScope;
 
-/** Webhook configurations and APIServices. */
-final class ExtensionKinds {
-    private ExtensionKinds() {}
+/** The strategies of mutating and validating webhook configurations. */
+final class WebhookStrategies {
+    private WebhookStrategies() {}
 
     static Strategy webhooks(boolean mutating) {
         return DeclaredStrategy.plain().generation().conditionalUpdates().defaults(object -> {
@@ -28,7 +25,7 @@ final class ExtensionKinds {
             Check hooks = check.at("webhooks");
             hooks.items(hook -> webhook(hook, mutating));
             hooks.uniqueBy("name");
-        }).createRules(AdmissionRules::name).warns(ExtensionKinds::rulesWithoutEffect);
+        }).createRules(AdmissionRules::name).warns(WebhookStrategies::rulesWithoutEffect);
     }
 
     private static List<String> rulesWithoutEffect(ObjectNode configuration) {
@@ -88,44 +85,5 @@ final class ExtensionKinds {
         ClientConfigRules.check(client.path(), client.value())
                 .forEach(error -> client.fresh().add(error));
         AdmissionRules.conditions(hook.at("matchConditions"), ExpressionScope.ofWrite(false));
-    }
-
-    static Strategy apiService(InstantSource clock) {
-        return DeclaredStrategy.withStatus().conditionalUpdates().defaults(object -> {
-            if (object.path("spec").path("service") instanceof ObjectNode service) {
-                Defaults.number(service, "port", 443);
-            }
-        }).rules(check -> {
-            Check spec = check.at("spec");
-            Check name = check.at("metadata").at("name");
-            String expected = spec.at("version").text() + "." + spec.at("group").text();
-            if (!name.is(expected)) {
-                name.invalid("must be `spec.version+\".\"+spec.group`: \"" + expected + "\"");
-            }
-            priority(spec.at("groupPriorityMinimum"), 20_000);
-            priority(spec.at("versionPriority"), 1000);
-            boolean remote = spec.at("service").present();
-            if (!remote && spec.at("insecureSkipTLSVerify").isTrue()) {
-                spec.at("insecureSkipTLSVerify").invalid("must be false when service is nil");
-            } else if (!remote && !spec.at("caBundle").empty()) {
-                spec.at("caBundle").invalid("must be empty when service is nil");
-            } else if (remote) {
-                spec.at("service").at("name").required();
-                spec.at("service").at("namespace").required();
-            }
-        }).onCreate(object -> {
-            ObjectNode status = object.putObject("status");
-            if (!object.path("spec").path("service").isObject()) {
-                status.putArray("conditions").addObject().put("type", "Available").put("status", "True")
-                        .put("lastTransitionTime", Timestamps.format(clock.instant().truncatedTo(ChronoUnit.SECONDS)))
-                        .put("reason", "Local").put("message", "Local APIServices are always available");
-            }
-        }).named(NameRule.PATH_SEGMENT);
-    }
-
-    private static void priority(Check priority, int limit) {
-        if (priority.number() <= 0 || priority.number() > limit) {
-            priority.invalid("must be positive and at most " + limit);
-        }
     }
 }

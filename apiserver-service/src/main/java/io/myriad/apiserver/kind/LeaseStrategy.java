@@ -1,0 +1,18 @@
+package io.myriad.apiserver.kind;
+
+/** The strategy of Leases. */
+final class LeaseStrategy {
+    private LeaseStrategy() {}
+
+    static Strategy create() {
+        return DeclaredStrategy.plain().createsOnUpdate().conditionalUpdates().renewed("spec", "renewTime")
+                .rules(check -> {
+                    Check spec = check.at("spec");
+                    Check seconds = spec.at("leaseDurationSeconds");
+                    if (seconds.present() && seconds.number() <= 0) {
+                        seconds.invalid("must be greater than 0");
+                    }
+                    spec.at("leaseTransitions").min(0);
+                }).drops(lease -> DisabledFields.drop(lease.path("spec"), "strategy", "preferredHolder"));
+    }
+}
