@@ -68,6 +68,7 @@ import io.myriad.apiserver.flowcontrol.DefaultObjects;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
+import io.myriad.apiserver.http.RequestHeaderConfig;
 import io.myriad.apiserver.kind.ServiceStrategy;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.openapi.ApiDocuments;
@@ -336,10 +337,10 @@ final class ApiserverRuntime implements Service {
                         tokens.keys().toString());
     }
 
-    private ApiServer.@Nullable Proxy proxy(ApiserverOptions.@Nullable FrontProxy proxy) throws IOException {
+    private @Nullable RequestHeaderConfig proxy(ApiserverOptions.@Nullable FrontProxy proxy) throws IOException {
         return proxy == null
                 ? null
-                : new ApiServer.Proxy(certificates.authorities(proxy.clientCaFile()), proxy.allowedNames(),
+                : new RequestHeaderConfig(certificates.authorities(proxy.clientCaFile()), proxy.allowedNames(),
                         proxy.userHeaders(),
                         proxy.uidHeaders(), proxy.groupHeaders(), proxy.extraPrefixes());
     }

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.custom.CustomSchema;
 import io.myriad.apiserver.registry.CustomKind;
-import io.myriad.apiserver.registry.ScaleResource;
+import io.myriad.apiserver.registry.ScalePaths;
 
 /**
  * What a definition says of one of its versions.
@@ -33,9 +33,9 @@ record CustomVersion(Definition definition, Definition.Version version, CustomSc
     }
 
     @Override
-    public ScaleResource.Paths scalePaths() {
+    public ScalePaths scalePaths() {
         JsonNode scale = version.scale();
-        return new ScaleResource.Paths(path(scale, "specReplicasPath"), path(scale, "statusReplicasPath"),
+        return new ScalePaths(path(scale, "specReplicasPath"), path(scale, "statusReplicasPath"),
                 path(scale, "labelSelectorPath"));
     }
 

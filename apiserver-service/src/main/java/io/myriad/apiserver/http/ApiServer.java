@@ -97,13 +97,8 @@ public final class ApiServer implements AutoCloseable {
      * @param audit records requests, or null
      */
     public record Access(Authenticator authenticator, Supplier<List<X509Certificate>> clientAuthorities,
-            @Nullable Proxy proxy,
+            @Nullable RequestHeaderConfig proxy,
             Impersonation impersonation, Authorizer authorizer, @Nullable AuditTrail audit) {}
-
-    /** How a front proxy names users; see {@code --requestheader-*}. */
-    public record Proxy(Supplier<List<X509Certificate>> authorities, List<String> allowedNames,
-            List<String> userHeaders,
-            List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {}
 
     /**
      * What is served.
@@ -185,7 +180,8 @@ public final class ApiServer implements AutoCloseable {
                 content.metricsText(), others, settings.flags());
         ReverseProxy backends = new ReverseProxy(content.backends());
         Kubelets kubelets = new Kubelets(content.lookup(), content.kubelets());
-        Subresources subresources = new Subresources(content, access.authorizer(), results,
+        Subresources subresources = new Subresources(content.schema(), content.catalog(), content.registry(),
+                content.tokens(), access.authorizer(), results,
                 new PodStreams(content.lookup(), backends, kubelets),
                 new ProxyEndpoint(backends, kubelets, new PodRoutes(content.lookup(), kubelets, random)));
         Router router = new Router(content.catalog(), resources, subresources,
@@ -193,7 +189,7 @@ public final class ApiServer implements AutoCloseable {
                         subresources, new ComponentStatuses(content.storeAnswers(), results)),
                 paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(), backends,
                         new SimulatedMetrics(content.lookup(), clock)));
-        Proxy proxy = access.proxy();
+        RequestHeaderConfig proxy = access.proxy();
         FrontProxy frontProxy = proxy == null
                 ? null
                 : new FrontProxy(new ClientCertificates(proxy.authorities(), clock), proxy.allowedNames(),

@@ -22,7 +22,7 @@ final class CredentialHeaders {
     private final List<String> prefixes;
 
     /** @param proxy the front proxy, whose headers are removed beside the standard ones, or null */
-    CredentialHeaders(ApiServer.@Nullable Proxy proxy) {
+    CredentialHeaders(@Nullable RequestHeaderConfig proxy) {
         this.names = proxy == null
                 ? NAMES
                 : union(List.of(NAMES, proxy.userHeaders(), proxy.uidHeaders(), proxy.groupHeaders()));

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.http;
 
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -8,7 +7,6 @@ import io.myriad.metrics.HealthMetrics;
 
 /** Serves the health checks as text, as upstream writes it. */
 final class HealthEndpoint {
-    private static final List<String> ROOTS = List.of("/livez", "/readyz", "/healthz");
 
     private final HealthChecks checks;
     private final HealthMetrics metrics = new HealthMetrics();
@@ -17,14 +15,9 @@ final class HealthEndpoint {
         this.checks = checks;
     }
 
-    /** Whether the path is one of all checks. */
-    static boolean isRoot(String path) {
-        return ROOTS.contains(path);
-    }
-
     /** Whether the path is one of these. */
     static boolean serves(String path) {
-        for (String root : ROOTS) {
+        for (String root : RequestInfo.HEALTH_PATHS) {
             if (path.equals(root) || path.startsWith(root + "/")) {
                 return true;
             }

@@ -152,7 +152,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         }
         long announced = HttpUtil.getContentLength(request, 0L);
         boolean chunked = HttpUtil.isTransferEncodingChunked(request);
-        boolean streamed = (chunked || announced > 0) && ProxyEndpoint.streamsBody(request);
+        boolean streamed = (chunked || announced > 0) && RequestInfo.streamsBody(request);
         if (!streamed) {
             body.begin(announced);
             if (announced > listener.limits().maxBodyBytes()) {

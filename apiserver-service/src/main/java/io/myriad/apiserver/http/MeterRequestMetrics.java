@@ -160,7 +160,8 @@ final class MeterRequestMetrics implements RequestMetrics {
     private Key key(HttpCall call, RequestInfo info, int code) {
         String verb = verb(call, info);
         if (!info.isResource()) {
-            return new Key(verb, NO_RESOURCE, HealthEndpoint.isRoot(info.path()) ? info.path() : "", "", "", code);
+            return new Key(verb, NO_RESOURCE, RequestInfo.HEALTH_PATHS.contains(info.path()) ? info.path() : "", "", "",
+                    code);
         }
         String dryRun = isReading(info) || !call.query().has("dryRun") ? "" : dryRun(call);
         Resource resource = resource(info);

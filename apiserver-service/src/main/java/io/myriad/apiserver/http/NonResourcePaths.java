@@ -118,7 +118,7 @@ final class NonResourcePaths {
             String group = core ? "" : parts[1];
             document = discovery.resources(group, parts[parts.length - 1]);
             if (document == null && catalog.state().isBuiltin(group)) {
-                throw Router.notFound();
+                throw StatusTree.notFound();
             }
         }
         if (document == null) {

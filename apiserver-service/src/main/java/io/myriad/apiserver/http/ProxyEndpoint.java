@@ -2,8 +2,6 @@ package io.myriad.apiserver.http;
 
 import java.util.List;
 
-import io.netty.handler.codec.http.HttpRequest;
-
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -32,23 +30,13 @@ final class ProxyEndpoint {
         this.pods = pods;
     }
 
-    /** Whether a request's body goes to a backend as it arrives, instead of being read into memory first. */
-    static boolean streamsBody(HttpRequest request) {
-        String target = request.uri();
-        if (!target.startsWith("/api/v1/") || !target.contains("/proxy") || request.headers().contains("Upgrade")) {
-            return false;
-        }
-        String path = Url.unescape(target.split("\\?", 2)[0], false);
-        return path != null && RequestInfo.of(request.method().name(), path, QueryParameters.NONE).isProxied();
-    }
-
     void serve(HttpCall call, RequestInfo info) {
         int segments = info.resource().equals("nodes") ? NODE_SEGMENTS : NAMESPACED_SEGMENTS;
         RequestTarget sent = RequestTarget.parse(call.target());
         String prefix = sent.prefix(segments);
         // A watch path is authorized with another verb than its method's.
         if (info.watchPath() || !String.valueOf(Url.unescape(prefix, false)).endsWith("/proxy")) {
-            throw Router.notFound();
+            throw StatusTree.notFound();
         }
         RequestTarget target = sent.after(segments);
         Route route = switch (info.resource()) {

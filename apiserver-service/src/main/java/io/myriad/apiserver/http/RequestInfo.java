@@ -3,8 +3,11 @@ package io.myriad.apiserver.http;
 import java.util.List;
 import java.util.Set;
 
+import io.netty.handler.codec.http.HttpRequest;
+
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.value.Names;
+import io.myriad.api.value.Url;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 
@@ -31,6 +34,9 @@ record RequestInfo(boolean isResource, String path, String verb, String prefix, 
         String fieldSelector) {
 
     /** Subresources of a namespace; anything else below it is a resource inside. */
+    /** The paths of the health endpoints; each has a subpath for every check. */
+    static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
+
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
 
     private static final Set<String> LONG_RUNNING = Set.of("attach", "exec", "log", "portforward", "proxy");
@@ -141,5 +147,15 @@ record RequestInfo(boolean isResource, String path, String verb, String prefix, 
             to--;
         }
         return from == to ? List.of() : List.of(path.substring(from, to).split("/", -1));
+    }
+
+    /** Whether a request's body goes to a backend as it arrives, instead of being read into memory first. */
+    static boolean streamsBody(HttpRequest request) {
+        String target = request.uri();
+        if (!target.startsWith("/api/v1/") || !target.contains("/proxy") || request.headers().contains("Upgrade")) {
+            return false;
+        }
+        String path = Url.unescape(target.split("\\?", 2)[0], false);
+        return path != null && of(request.method().name(), path, QueryParameters.NONE).isProxied();
     }
 }

@@ -56,7 +56,7 @@ final class Router {
                 PlainText.notFound(call);
                 return;
             }
-            throw notFound();
+            throw StatusTree.notFound();
         }
         boolean custom = served != null && served.custom();
         if (custom && !fitsScope(resource, info)) {
@@ -75,7 +75,7 @@ final class Router {
             if (subresource == null) {
                 throw custom
                         ? new StatusException(Status.notFound(name.groupResource(), info.name()))
-                        : notFound();
+                        : StatusTree.notFound();
             }
             if (custom && !subresource.verbs().contains(info.verb())) {
                 throw new StatusException(new Status(StatusReason.METHOD_NOT_ALLOWED.code(),
@@ -92,7 +92,7 @@ final class Router {
             } else if (served != null) {
                 subresources.serve(call, info, user, served, subresource);
             } else {
-                throw notFound();
+                throw StatusTree.notFound();
             }
             return;
         }
@@ -118,10 +118,12 @@ final class Router {
     /** Refuses a path that is none of the resource's: with a namespace where it has none, or without where it has. */
     private static void requireFit(Resource resource, RequestInfo info) {
         if (!info.rest().isEmpty() && !info.subresource().equals(PROXY)) {
-            throw notFound();
+            throw StatusTree.notFound();
         }
         if (!fitsScope(resource, info)) {
-            throw resource.namespaced() && info.name().isEmpty() ? ResourceEndpoint.methodNotAllowed() : notFound();
+            throw resource.namespaced() && info.name().isEmpty()
+                    ? ResourceEndpoint.methodNotAllowed()
+                    : StatusTree.notFound();
         }
     }
 
@@ -129,10 +131,5 @@ final class Router {
         return resource.namespaced()
                 ? !info.namespace().isEmpty() || ACROSS_NAMESPACES.contains(info.verb())
                 : info.namespace().isEmpty();
-    }
-
-    static StatusException notFound() {
-        return new StatusException(
-                StatusTree.general(StatusReason.NOT_FOUND, "the server could not find the requested resource"));
     }
 }

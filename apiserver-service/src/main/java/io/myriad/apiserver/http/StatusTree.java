@@ -7,6 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
+import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 
 /** The {@code Status} object of an answer. */
@@ -77,5 +78,11 @@ final class StatusTree {
         if (!value.isEmpty()) {
             node.put(key, value);
         }
+    }
+
+    /** The error for a path that is not served. */
+    static StatusException notFound() {
+        return new StatusException(
+                general(StatusReason.NOT_FOUND, "the server could not find the requested resource"));
     }
 }

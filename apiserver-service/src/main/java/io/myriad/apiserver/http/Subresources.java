@@ -25,7 +25,9 @@ import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.PodBinding;
 import io.myriad.apiserver.registry.PodEviction;
 import io.myriad.apiserver.registry.Registry;
+import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.Result;
+import io.myriad.apiserver.registry.ScalePaths;
 import io.myriad.apiserver.registry.ScaleResource;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
@@ -50,14 +52,15 @@ final class Subresources implements SubresourceEndpoint {
     private final ProxyEndpoint proxies;
     private final Map<GroupVersionResource, ScaleResource> scales = new ConcurrentHashMap<>();
 
-    Subresources(ApiServer.Content content, Authorizer authorizer, ResultWriter results, PodStreams streams,
+    Subresources(Schema schema, ResourceCatalog catalog, Registry registry, @Nullable TokenRequests tokens,
+            Authorizer authorizer, ResultWriter results, PodStreams streams,
             ProxyEndpoint proxies) {
-        this.schema = content.schema();
-        this.registry = content.registry();
+        this.schema = schema;
+        this.registry = registry;
         this.results = results;
-        this.tokens = content.tokens();
+        this.tokens = tokens;
         this.binding = new PodBinding(registry);
-        ServedResource budgets = content.catalog().state().served(BUDGETS);
+        ServedResource budgets = catalog.state().served(BUDGETS);
         this.eviction = budgets == null ? null : new PodEviction(registry, budgets);
         this.authorizer = authorizer;
         this.streams = streams;
@@ -83,7 +86,7 @@ final class Subresources implements SubresourceEndpoint {
             }
             default -> {
                 if (!PartialWrites.serves(subresource.name())) {
-                    throw Router.notFound();
+                    throw StatusTree.notFound();
                 }
                 part(call, info, user, resource, new PartialWrites(registry, resource));
             }
@@ -120,7 +123,7 @@ final class Subresources implements SubresourceEndpoint {
         return custom != null
                 ? new ScaleResource(registry, resource, type, custom.scalePaths())
                 : scales.computeIfAbsent(resource.name(),
-                        name -> new ScaleResource(registry, resource, type, ScaleResource.Paths.BUILTIN));
+                        name -> new ScaleResource(registry, resource, type, ScalePaths.BUILTIN));
     }
 
     private void token(HttpCall call, RequestInfo info, User user, ServedResource resource,
@@ -158,7 +161,7 @@ final class Subresources implements SubresourceEndpoint {
     private void evict(HttpCall call, RequestInfo info, User user, ServedResource pods,
             Resource.Subresource subresource) {
         if (eviction == null) {
-            throw Router.notFound();
+            throw StatusTree.notFound();
         }
         OutputFormat format = OutputFormat.negotiate(call, true, false);
         Warnings warnings = call.warnings();

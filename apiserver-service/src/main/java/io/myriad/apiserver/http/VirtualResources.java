@@ -38,7 +38,7 @@ final class VirtualResources implements VirtualEndpoint {
             case "bindings" -> {
                 ServedResource pods = catalog.get().served(PODS);
                 if (pods == null) {
-                    throw Router.notFound();
+                    throw StatusTree.notFound();
                 }
                 subresources.bind(call, info, user, pods, "");
             }

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.apiserver.kind.AutoscalerAnnotations;
+import io.myriad.apiserver.kind.Defaults;
 
 /**
  * Autoscalers: stored as {@code autoscaling/v2}, served as {@code autoscaling/v1} too, which knows the average use of CPU
@@ -63,7 +64,7 @@ final class AutoscalerConversion implements Conversion {
             }
         }
         if (!travelling.isEmpty()) {
-            ObjectNode metadata = Metadata.of(stored).node();
+            ObjectNode metadata = Defaults.object(stored, "metadata");
             if (metadata.get("annotations") instanceof ObjectNode annotations) {
                 annotations.properties().forEach(one -> travelling.put(one.getKey(), one.getValue()));
             }
@@ -74,7 +75,7 @@ final class AutoscalerConversion implements Conversion {
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
-        ObjectNode metadata = Metadata.of(served).node();
+        ObjectNode metadata = Defaults.object(served, "metadata");
         if (served.get("spec") instanceof ObjectNode spec) {
             ArrayNode metrics = travelled(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
                     ? AutoscalerMetrics.targetsFromOld(others)

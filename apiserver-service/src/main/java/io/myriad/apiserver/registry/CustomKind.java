@@ -22,7 +22,7 @@ public interface CustomKind {
     List<String> conformApplied(ObjectNode object);
 
     /** Where objects keep what their scale shows. */
-    ScaleResource.Paths scalePaths();
+    ScalePaths scalePaths();
 
     /** The schema as the definition has it, or a missing node; nobody changes it. */
     JsonNode schema();

@@ -32,19 +32,6 @@ import io.myriad.apiserver.storage.CachedObject;
 public final class ScaleResource implements ObjectPart {
     private static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
 
-    /**
-     * Where the parent keeps what a Scale shows.
-     *
-     * @param specReplicas the wanted number
-     * @param statusReplicas the actual number
-     * @param selector a label selector as an object, a map of labels, or text; empty where there is none
-     */
-    public record Paths(List<String> specReplicas, List<String> statusReplicas, List<String> selector) {
-        /** Where built-in kinds keep it. */
-        public static final Paths BUILTIN = new Paths(List.of("spec", "replicas"), List.of("status", "replicas"),
-                List.of("spec", "selector"));
-    }
-
     /** Stands for replicas that nobody has set, so that a patch of something else does not set them to zero. */
     private static final int UNSET = Integer.MIN_VALUE;
 
@@ -57,14 +44,14 @@ public final class ScaleResource implements ObjectPart {
 
     private final Registry registry;
     private final ServedResource parent;
-    private final Paths paths;
+    private final ScalePaths paths;
     private final ServedResource scale;
 
     /**
      * @param parent the resource that has replicas
      * @param type the type of {@code autoscaling/v1 Scale}
      */
-    public ScaleResource(Registry registry, ServedResource parent, ObjectType type, Paths paths) {
+    public ScaleResource(Registry registry, ServedResource parent, ObjectType type, ScalePaths paths) {
         this.registry = registry;
         this.parent = parent;
         this.paths = paths;

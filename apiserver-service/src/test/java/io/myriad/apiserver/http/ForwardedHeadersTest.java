@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ForwardedHeadersTest {
     @Test
     void theHeadersOfAConfiguredFrontProxyAreCredentials() {
-        ApiServer.Proxy proxy = new ApiServer.Proxy(List::of, List.of(), List.of("X-User"), List.of("X-Id"),
+        RequestHeaderConfig proxy = new RequestHeaderConfig(List::of, List.of(), List.of("X-User"), List.of("X-Id"),
                 List.of("X-Team"), List.of("X-About-"));
         HttpHeaders headers = new DefaultHttpHeaders();
         List.of("x-user", "X-ID", "X-Team", "X-Team", "x-about-scope", "X-Remote-User", "X-Username")

@@ -32,7 +32,7 @@ class SubnetsTest {
 
     @Test
     void staysWhatItWasInAPolicy() {
-        Strategy strategy = NetworkKinds.networkPolicy();
+        Strategy strategy = NetworkPolicyStrategy.create();
         assertThat(strategy.validateUpdate(Strategy.Target.MAIN, policy("10.0.0.1/8"), policy("10.0.0.1/8"))).isEmpty();
         assertThat(strategy.validateUpdate(Strategy.Target.MAIN, policy("10.0.0.2/8"), policy("10.0.0.1/8")))
                 .extracting(FieldError::field).isEqualTo(List.of("spec.ingress[0].from[0].ipBlock.cidr"));

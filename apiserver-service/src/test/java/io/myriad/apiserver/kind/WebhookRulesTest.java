@@ -26,7 +26,7 @@ class WebhookRulesTest {
                 {"metadata": {"name": "c"}, "webhooks": [{"name": "a.example.com", "admissionReviewVersions": ["v1"],
                  "sideEffects": "None", "clientConfig": {"url": "https://127.0.0.1/"}, "rules": [{"operations": ["*"],
                  "apiGroups": ["*"], "apiVersions": ["*"], "resources": [%s]}]}]}""".formatted(resources));
-        Strategy webhooks = ExtensionKinds.webhooks(false);
+        Strategy webhooks = WebhookStrategies.webhooks(false);
         webhooks.applyDefaults(configuration);
         List<FieldError> errors = webhooks.validateCreate(configuration);
         if (problem.equals("-")) {
@@ -43,7 +43,7 @@ class WebhookRulesTest {
                          "sideEffects": "None", "clientConfig": {%s}, "rules": [{"operations": ["*"], "apiVersions": ["*"], %s}]}]}
                         """
                         .formatted(client, rule));
-        ExtensionKinds.webhooks(false).applyDefaults(configuration);
+        WebhookStrategies.webhooks(false).applyDefaults(configuration);
         return configuration;
     }
 
@@ -58,7 +58,7 @@ class WebhookRulesTest {
         String client = place.startsWith("http")
                 ? "\"url\": \"" + place + "\""
                 : "\"service\": {\"namespace\": \"n\", \"name\": \"s\", \"path\": \"" + place + "\"}";
-        List<FieldError> errors = ExtensionKinds.webhooks(false)
+        List<FieldError> errors = WebhookStrategies.webhooks(false)
                 .validateCreate(webhook(client, "\"apiGroups\": [\"*\"], \"resources\": [\"*\"]"));
         List<String> expected = problems.equals("-") ? List.of() : List.of(problems.split(","));
         assertThat(errors).hasSameSizeAs(expected);
@@ -72,7 +72,7 @@ class WebhookRulesTest {
     @Test
     void reviewsAreNotAdmitted() {
         String client = "\"url\": \"https://a/\"";
-        assertThat(ExtensionKinds.webhooks(false).warnings(webhook(client,
+        assertThat(WebhookStrategies.webhooks(false).warnings(webhook(client,
                 "\"apiGroups\": [\"authentication.k8s.io\"], \"resources\": [\"tokenreviews\", \"x\"]"), null))
                 .containsExactly("webhooks[0].rules[0]: tokenreviews.authentication.k8s.io is excluded from admission "
                         + "webhooks; this rule will have no effect");
@@ -82,7 +82,7 @@ class WebhookRulesTest {
     void someNamesAreForFiles() {
         ObjectNode webhook = webhook("\"url\": \"https://a/\"", "\"apiGroups\": [\"*\"], \"resources\": [\"*\"]");
         webhook.withObjectProperty("metadata").put("name", "a.static.k8s.io");
-        assertThat(ExtensionKinds.webhooks(false).validateCreate(webhook)).singleElement()
+        assertThat(WebhookStrategies.webhooks(false).validateCreate(webhook)).singleElement()
                 .extracting(FieldError::field).isEqualTo("metadata.name");
     }
 }
