@@ -37,7 +37,7 @@ import io.myriad.store.state.StoreError;
  * {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a separate
  * thread, so that brute force attempts do not delay other requests.
  */
-final class AuthService {
+public final class AuthService {
 
     /** Passwords that may wait to be hashed or checked. */
     static final int MAX_WAITING_PASSWORDS = 200;
@@ -52,7 +52,7 @@ final class AuthService {
     private final SecureRandom random = new SecureRandom();
     private final ThreadPoolExecutor passwordThread;
 
-    AuthService(StoreMember member, Tokens tokens, PasswordHashing passwords,
+    public AuthService(StoreMember member, Tokens tokens, PasswordHashing passwords,
             Supplier<@Nullable Executor> currentLoop) {
         this.member = member;
         this.tokens = tokens;
@@ -64,7 +64,7 @@ final class AuthService {
         this.passwordThread.allowCoreThreadTimeOut(true);
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(AuthGrpc.getServiceDescriptor(),
                 Map.ofEntries(Map.entry("AuthEnable", Methods.unary(this::enable)),
                         Map.entry("AuthDisable", change(Command.AUTH_DISABLE)),

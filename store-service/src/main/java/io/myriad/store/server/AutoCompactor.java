@@ -13,7 +13,7 @@ import io.myriad.store.mvcc.ReadView;
  * per period (at least hourly) and compacts at the one that is a period old; in revision mode it compacts every five
  * minutes. Only the leader compacts, and a new leader starts sampling anew.
  */
-final class AutoCompactor {
+public final class AutoCompactor {
 
     private static final long BY_REVISIONS_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long LONGEST_PERIOD_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -28,13 +28,13 @@ final class AutoCompactor {
     private record Note(long nanos, long revision) {}
 
     /** @param compact told the revision to compact at */
-    AutoCompactor(@Nullable AutoCompaction policy, LongConsumer compact) {
+    public AutoCompactor(@Nullable AutoCompaction policy, LongConsumer compact) {
         this.policy = policy;
         this.compact = compact;
     }
 
     /** One turn; to be called about every second or more often. */
-    void doWork(boolean leading, long nowNanos, ReadView view) {
+    public void doWork(boolean leading, long nowNanos, ReadView view) {
         if (policy == null) {
             return;
         }

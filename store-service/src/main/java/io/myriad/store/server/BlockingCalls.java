@@ -21,7 +21,7 @@ import io.myriad.store.wire.WireMessage;
  * Runs requests that may wait for other clients for long, each on its own virtual thread, and cancels them when their
  * client disconnects. As with etcd, their errors have no status code.
  */
-final class BlockingCalls {
+public final class BlockingCalls {
 
     /** Maximum number of concurrent calls. */
     static final int MAX_CALLS = 10_000;
@@ -32,7 +32,7 @@ final class BlockingCalls {
     private final Tokens tokens;
     private final Semaphore free = new Semaphore(MAX_CALLS);
 
-    BlockingCalls(StoreMember member, Tokens tokens) {
+    public BlockingCalls(StoreMember member, Tokens tokens) {
         this.member = member;
         this.tokens = tokens;
     }

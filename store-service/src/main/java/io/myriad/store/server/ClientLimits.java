@@ -19,7 +19,7 @@ import io.myriad.flags.Flags;
 public record ClientLimits(int maxConnections, int maxCalls, int maxResets, long greetingMillis, long idleMillis,
         long pingMillis, long silenceMillis, long silenceTimeoutMillis) {
     /** Over how long resets are counted. */
-    static final int RESET_WINDOW_SECONDS = 30;
+    public static final int RESET_WINDOW_SECONDS = 30;
 
     /** As in etcd's gRPC. */
     private static final long SHORTEST_SILENCE_MILLIS = 1_000;
@@ -51,7 +51,7 @@ public record ClientLimits(int maxConnections, int maxCalls, int maxResets, long
     }
 
     /** Whether silent clients are asked. */
-    boolean asksSilent() {
+    public boolean asksSilent() {
         return silenceMillis > 0 && silenceTimeoutMillis > 0;
     }
 }

@@ -23,7 +23,7 @@ import io.myriad.store.state.Membership;
  * This member's view of the cluster. When the list of members changes, it updates the Raft configuration, peer
  * addresses and members file, and stops this member if it was removed.
  */
-final class Cluster {
+public final class Cluster {
 
     /** Why a removed member stops; etcd's text. */
     static final String REMOVED_TEXT = "the member has been permanently removed from the cluster";
@@ -55,7 +55,7 @@ final class Cluster {
      * @param begin proposes the initial members
      * @param end called once when this member was removed
      */
-    Cluster(Bootstrap bootstrap, Membership last, JRaftLog log, @Nullable PeerTransport peers,
+    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog log, @Nullable PeerTransport peers,
             Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
             throws IOException {
         this.clusterId = bootstrap.clusterId();
@@ -75,7 +75,7 @@ final class Cluster {
     }
 
     /** The members as of the applied index, or the initial ones before the log has any. */
-    Membership current() {
+    public Membership current() {
         Membership current = state.get();
         return current.known() ? current : current.begin(last.list());
     }
@@ -86,7 +86,7 @@ final class Cluster {
     }
 
     /** Whether this member is a learner; checked for each client request. */
-    boolean isLearner() { return learner; }
+    public boolean isLearner() { return learner; }
 
     /** Whether a member is connected. */
     boolean isConnected(long id) {
@@ -99,7 +99,7 @@ final class Cluster {
     }
 
     /** Handles changes of the list of members. Called by the apply thread. */
-    void onApplied() {
+    public void onApplied() {
         Membership now = state.get();
         if (now == seen || !now.known()) {
             return;
@@ -131,7 +131,7 @@ final class Cluster {
     }
 
     /** To be called every few 100 ms. */
-    void doWork() {
+    public void doWork() {
         if (!log.leadership().local()) {
             log.group().watchLeader();
         }
@@ -195,7 +195,7 @@ final class Cluster {
     }
 
     /** Handles {@link StoreMember#REMOVED}: whether a member was removed and its vote is no longer needed. */
-    byte[] answerWhetherRemoved(byte[] request) {
+    public byte[] answerWhetherRemoved(byte[] request) {
         boolean out = false;
         if (request.length == Long.BYTES && log.leadership().local()) {
             long id = ByteBuffer.wrap(request).getLong();
@@ -205,7 +205,7 @@ final class Cluster {
     }
 
     /** Handles {@link PeerTransport#MEMBERS}: the members, with the cluster ID in the header. */
-    byte[] answerMembers() {
+    public byte[] answerMembers() {
         return MemberListResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setClusterId(clusterId).setMemberId(self))
                 .addAllMembers(current().list()).build().toByteArray();

@@ -27,7 +27,7 @@ import io.myriad.store.state.StoreError;
  * Membership changes. The leader validates and proposes them, because it is connected to all members; other members
  * forward requests to it. etcd validates on the member that receives the request; the responses are the same.
  */
-final class ClusterChanges {
+public final class ClusterChanges {
 
     private static final byte DONE = 0;
     private static final byte REFUSED = 1;
@@ -44,11 +44,11 @@ final class ClusterChanges {
 
     /** Receives the members after a change, with the added one, or the error. Called on any thread. */
     @FunctionalInterface
-    interface Callback {
+    public interface Callback {
         void accept(@Nullable StoreError error, MemberAddResponse response);
     }
 
-    ClusterChanges(MemberOptions options, JRaftLog log, Cluster cluster, Proposer proposer, LongSupplier unixMillis,
+    public ClusterChanges(MemberOptions options, JRaftLog log, Cluster cluster, Proposer proposer, LongSupplier unixMillis,
             LongSupplier nanoTime) {
         this.options = options;
         this.log = log;
@@ -59,17 +59,17 @@ final class ClusterChanges {
     }
 
     /** Number of learners promoted while this member was the leader. */
-    long promotions() {
+    public long promotions() {
         return promotions.sum();
     }
 
     /** Sets a listener for rejected promotions. */
-    void onRefusedPromotion(Consumer<StoreError> listener) {
+    public void onRefusedPromotion(Consumer<StoreError> listener) {
         onRefusedPromotion = listener;
     }
 
     /** Executes a membership change, here or through the leader. The request is the client's message for the command. */
-    void request(Command command, byte[] request, Callback callback) {
+    public void request(Command command, byte[] request, Callback callback) {
         request(command, request, nanoTime.getAsLong() + options.raft().timing().requestTimeoutNanos(), callback);
     }
 
@@ -97,12 +97,12 @@ final class ClusterChanges {
     }
 
     /** The body of a {@link StoreMember#CHANGE}. */
-    static byte[] encode(Command command, byte[] request) {
+    public static byte[] encode(Command command, byte[] request) {
         return ByteBuffer.allocate(1 + request.length).put(command.number()).put(request).array();
     }
 
     /** Reads the answer to a {@link StoreMember#CHANGE}; null: there was none. */
-    static void receive(byte @Nullable [] bytes, Callback callback) {
+    public static void receive(byte @Nullable [] bytes, Callback callback) {
         MemberAddResponse none = MemberAddResponse.getDefaultInstance();
         try {
             if (bytes == null || bytes.length == 0) {
@@ -119,7 +119,7 @@ final class ClusterChanges {
     }
 
     /** Handles {@link StoreMember#CHANGE}, a request of another member. */
-    void respond(byte[] body, Consumer<byte[]> callback) {
+    public void respond(byte[] body, Consumer<byte[]> callback) {
         byte[] request = java.util.Arrays.copyOfRange(body, Math.min(1, body.length), body.length);
         Callback encoded = (error, response) -> {
             byte[] text = error == null ? response.toByteArray() : error.name().getBytes(StandardCharsets.UTF_8);

@@ -20,15 +20,15 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
 
 /** {@code etcdserverpb.Cluster}. */
-final class ClusterService {
+public final class ClusterService {
 
     private final StoreMember member;
 
-    ClusterService(StoreMember member) {
+    public ClusterService(StoreMember member) {
         this.member = member;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(ClusterGrpc.getServiceDescriptor(), Map.of("MemberList", Methods.unary(this::list),
                 "MemberAdd", Methods.unary(this::add), "MemberUpdate", Methods.unary(this::update),
                 "MemberRemove", Methods.unary((request, responder) -> change(Command.MEMBER_REMOVE, request, responder,

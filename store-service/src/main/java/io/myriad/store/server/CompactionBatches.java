@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Removes compacted versions in the background, a batch at a time with a pause after each. Versions that watchers or
  * the next checkpoint still need are retried several times a second.
  */
-final class CompactionBatches implements AutoCloseable {
+public final class CompactionBatches implements AutoCloseable {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Logger LOG = LoggerFactory.getLogger(CompactionBatches.class);
@@ -25,17 +25,17 @@ final class CompactionBatches implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param removal removes a batch of so many versions at most; returns whether more can go now */
-    CompactionBatches(IntPredicate removal, CompactionPace pace) {
+    public CompactionBatches(IntPredicate removal, CompactionPace pace) {
         this.removal = removal;
         this.pace = pace;
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** Calls back when all is removed that can go now. Any thread. */
-    void request(Runnable done) {
+    public void request(Runnable done) {
         waiting.add(done);
         LockSupport.unpark(thread);
     }

@@ -40,7 +40,7 @@ import io.myriad.store.state.StoreError;
  * <p>Threads: {@link #doWork} is called by the ticker and {@link #answer} by an event loop; checks run on their own
  * thread, one at a time.
  */
-final class CorruptionCheck {
+public final class CorruptionCheck {
 
     private static final int ANSWER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
     private static final RevisionStatus[] STATUSES = RevisionStatus.values();
@@ -62,7 +62,7 @@ final class CorruptionCheck {
     private volatile long comparedCompaction;
 
     /** A request to another member and its callback, which receives null if there was no response. */
-    record Request(byte[] body, Consumer<byte @Nullable []> answer) {}
+    public record Request(byte[] body, Consumer<byte @Nullable []> answer) {}
 
     /**
      * The checksum of a member up to a revision.
@@ -77,7 +77,7 @@ final class CorruptionCheck {
      * @param reads calls back when everything that was acknowledged before can be read here
      * @param alarm raises the alarm for a member; 0: it is not known which
      */
-    CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members, BiConsumer<Long, Request> peers,
+    public CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members, BiConsumer<Long, Request> peers,
             Supplier<StoreView> views, Executor readers, Consumer<Consumer<@Nullable StoreError>> reads,
             LongConsumer alarm, LongSupplier nanoTime) {
         this.checks = options.corruptionChecks();
@@ -103,7 +103,7 @@ final class CorruptionCheck {
      * The initial check. Throws an exception with a message for the user if another member has different keys at this
      * member's revision.
      */
-    void atStart() throws IOException {
+    public void atStart() throws IOException {
         if (!checks.initial()) {
             return;
         }
@@ -137,7 +137,7 @@ final class CorruptionCheck {
     }
 
     /** Starts the checks that are due. Only the leader runs them. */
-    void doWork(boolean leading) {
+    public void doWork(boolean leading) {
         long now = nanoTime.getAsLong();
         if (checks.interval() != null && now - nextNanos >= 0) {
             nextNanos = now + checks.interval().toNanos();
@@ -293,7 +293,7 @@ final class CorruptionCheck {
     }
 
     /** Handles a request of another member; the response is empty if too many reads are queued. */
-    void answer(byte[] request, Consumer<byte[]> answer) {
+    public void answer(byte[] request, Consumer<byte[]> answer) {
         if (request.length != Long.BYTES) {
             answer.accept(new byte[0]);
             return;

@@ -19,7 +19,7 @@ import io.myriad.store.state.StateCheckpoint;
  * number of bytes per second. It starts when much of the file is free, or on a Defragment request, which returns when
  * there is nothing more to gain.
  */
-final class Defragmentation implements AutoCloseable {
+public final class Defragmentation implements AutoCloseable {
 
     /** Pages moved in a step, which is a transaction of the page file: it is forced to the disk that the log is forced to. */
     static final int PAGES_A_STEP = 128;
@@ -38,17 +38,17 @@ final class Defragmentation implements AutoCloseable {
     private volatile long movedPages;
 
     /** @param bytesPerSecond how fast; 0: only when somebody asks, and then as fast as the disk is */
-    Defragmentation(StateCheckpoint checkpoint, long bytesPerSecond) {
+    public Defragmentation(StateCheckpoint checkpoint, long bytesPerSecond) {
         this.checkpoint = checkpoint;
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** Makes the file as short as it gets. Any thread. */
-    void request(Runnable done) {
+    public void request(Runnable done) {
         lock.lock();
         try {
             if (!closed) {
@@ -63,7 +63,7 @@ final class Defragmentation implements AutoCloseable {
     }
 
     /** Pages moved so far. */
-    long movedPages() {
+    public long movedPages() {
         return movedPages;
     }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * checkpoints are still written because the log can be truncated after them. Writes resume when enough space is free;
  * two thresholds avoid flapping.
  */
-final class DiskSpace {
+public final class DiskSpace {
 
     /** Below this, writes that add data are rejected: several times the space for the next log file and all entries in flight. */
     static final long RESERVED_BYTES = 32L << 20;
@@ -37,13 +37,13 @@ final class DiskSpace {
      * @param directory directory on the disk, for messages
      * @param usableBytes free bytes on the disk; negative if unknown
      */
-    DiskSpace(Path directory, LongSupplier usableBytes) {
+    public DiskSpace(Path directory, LongSupplier usableBytes) {
         this.directory = directory;
         this.usableBytes = usableBytes;
     }
 
     /** Free space of the file systems of the directories; the smallest counts. */
-    static LongSupplier of(Path... directories) {
+    public static LongSupplier of(Path... directories) {
         return () -> {
             try {
                 long smallest = Long.MAX_VALUE;
@@ -58,7 +58,7 @@ final class DiskSpace {
     }
 
     /** Measures the free space. To be called several times a second. */
-    void measure() {
+    public void measure() {
         long usable = usableBytes.getAsLong();
         if (usable < 0) {
             return;
@@ -78,17 +78,17 @@ final class DiskSpace {
     }
 
     /** Whether to reject writes that add data. */
-    boolean low() {
+    public boolean low() {
         return low;
     }
 
     /** Whether to accept updates of about the same size while writes that add data are rejected. */
-    boolean takesUpdates() {
+    public boolean takesUpdates() {
         return takesUpdates;
     }
 
     /** Whether to reject all writes. */
-    boolean full() {
+    public boolean full() {
         return full;
     }
 
@@ -96,17 +96,17 @@ final class DiskSpace {
      * Throws if there is no space for a checkpoint of about this size. It may use reserved space, because the log can be
      * truncated after it.
      */
-    void requireRoomToSave(long bytes) throws IOException {
+    public void requireRoomToSave(long bytes) throws IOException {
         require(bytes, LAST_BYTES);
     }
 
     /** Whether a file of about this size fits without using reserved space. */
-    boolean hasRoomFor(long bytes) {
+    public boolean hasRoomFor(long bytes) {
         return isEnoughFor(bytes, RESERVED_BYTES, usableBytes.getAsLong());
     }
 
     /** Like {@link #hasRoomFor}, but throws an exception that says how much space is missing. */
-    void requireRoomFor(long bytes) throws IOException {
+    public void requireRoomFor(long bytes) throws IOException {
         require(bytes, RESERVED_BYTES);
     }
 

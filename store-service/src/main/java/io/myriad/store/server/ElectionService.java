@@ -32,7 +32,7 @@ import io.myriad.store.mvcc.KeyVersion;
  * {@code v3electionpb.Election}. The head of a {@link KeyQueue} is the leader, and the value of its key is what it
  * proclaims. A client that disconnects while it campaigns leaves the queue.
  */
-final class ElectionService {
+public final class ElectionService {
 
     private static final String NO_LEADER = "election: no leader";
     private static final String NOT_LEADER = "election: not leader";
@@ -40,11 +40,11 @@ final class ElectionService {
 
     private final BlockingCalls calls;
 
-    ElectionService(BlockingCalls calls) {
+    public ElectionService(BlockingCalls calls) {
         this.calls = calls;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(ElectionGrpc.getServiceDescriptor(),
                 Map.of("Campaign", calls.unary(CampaignRequest.parser(), ElectionService::campaign), "Proclaim",
                         calls.unary(ProclaimRequest.parser(), ElectionService::proclaim), "Leader",

@@ -17,7 +17,7 @@ import io.myriad.store.api.election.ElectionGrpc;
 import io.myriad.store.api.lock.LockGrpc;
 
 /** Maps the paths of the JSON gateway to gRPC methods, with etcd's paths. */
-final class GatewayRoutes {
+public final class GatewayRoutes {
 
     private static final String PREFIX = "/v3/";
     /** What older clients write; etcd still takes it. */
@@ -104,7 +104,7 @@ final class GatewayRoutes {
     }
 
     /** Whether a request is for the gateway, whatever it asks for. */
-    static boolean serves(String uri) {
+    public static boolean serves(String uri) {
         return uri.startsWith(PREFIX) || uri.startsWith(FORMER);
     }
 

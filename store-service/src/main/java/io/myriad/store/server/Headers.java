@@ -3,16 +3,16 @@ package io.myriad.store.server;
 import io.myriad.store.api.ResponseHeader;
 
 /** Response headers as protobuf messages, for calls that are not performance-critical. */
-final class Headers {
+public final class Headers {
 
     private Headers() {}
 
-    static ResponseHeader of(StoreMember member) {
+    public static ResponseHeader of(StoreMember member) {
         return withoutRevision(member).toBuilder().setRevision(member.view().revision()).build();
     }
 
     /** As etcd answers calls that have nothing to do with keys. */
-    static ResponseHeader withoutRevision(StoreMember member) {
+    public static ResponseHeader withoutRevision(StoreMember member) {
         return ResponseHeader.newBuilder().setClusterId(member.bootstrap().clusterId())
                 .setMemberId(member.bootstrap().self().id()).setRaftTerm(member.term()).build();
     }

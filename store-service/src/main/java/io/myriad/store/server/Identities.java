@@ -25,7 +25,7 @@ import io.myriad.store.state.StoreError;
  * checked. Only used while authentication is enabled. An invalid token fails the request; on a watch stream it fails
  * each new watcher but not the stream.
  */
-final class Identities implements ServerInterceptor {
+public final class Identities implements ServerInterceptor {
 
     private static final Context.Key<Identity> IDENTITY = Context.key("identity");
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -41,11 +41,11 @@ final class Identities implements ServerInterceptor {
      *
      * @param error null if nothing is
      */
-    record Identity(Caller caller, @Nullable StoreError error) {
+    public record Identity(Caller caller, @Nullable StoreError error) {
         static final Identity NOBODY = new Identity(Caller.NOBODY, null);
 
         /** The current identity on a long-lived stream. The auth revision of a token does not change. */
-        Caller at(AuthState state, Tokens tokens) {
+        public Caller at(AuthState state, Tokens tokens) {
             return caller.name().isEmpty() || tokens.arePinned()
                     ? caller
                     : new Caller(caller.name(), state.revision());
@@ -53,14 +53,14 @@ final class Identities implements ServerInterceptor {
     }
 
     /** @param certificates whether certificates of clients are checked, and say who they are */
-    Identities(Supplier<AuthState> auth, Tokens tokens, boolean certificates) {
+    public Identities(Supplier<AuthState> auth, Tokens tokens, boolean certificates) {
         this.auth = auth;
         this.tokens = tokens;
         this.certificates = certificates;
     }
 
     /** The caller of the current gRPC call. To be used before the call continues on another thread. */
-    static Identity current() {
+    public static Identity current() {
         Identity identity = IDENTITY.get();
         return identity == null ? Identity.NOBODY : identity;
     }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * Truncates the log to the last checkpoint when the store has been idle for a while. Otherwise the log is truncated by
  * number of entries, which a few large values do not reach.
  */
-final class IdleLog {
+public final class IdleLog {
 
     /** Smaller logs are not truncated. */
     static final long WORTHWHILE_BYTES = 16L << 20;
@@ -31,7 +31,7 @@ final class IdleLog {
      * @param needed whether another member may be better off with the log than with the state
      * @param release writes a snapshot and truncates the log before it
      */
-    IdleLog(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed, Runnable release,
+    public IdleLog(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed, Runnable release,
             LongSupplier nanoTime) {
         this.fileBytes = fileBytes;
         this.allWrittenBytes = allWrittenBytes;
@@ -42,7 +42,7 @@ final class IdleLog {
     }
 
     /** To be called several times a second. */
-    void doWork() {
+    public void doWork() {
         long now = nanoTime.getAsLong();
         if (now - lookedNanos < INTERVAL_NANOS) {
             return;

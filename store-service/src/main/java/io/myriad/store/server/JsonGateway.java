@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * {"result":...}} per message, as fast as the client reads. Calls go through the in-process gRPC server, so the same
  * checks apply to them.
  */
-final class JsonGateway {
+public final class JsonGateway {
 
     private static final String JSON = "application/json";
     private static final Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization",
@@ -56,12 +56,12 @@ final class JsonGateway {
     }
 
     /** @param channel to the store in this process */
-    JsonGateway(Channel channel) {
+    public JsonGateway(Channel channel) {
         this.channel = channel;
     }
 
     /** A call that is under way. */
-    interface Exchange {
+    public interface Exchange {
         /** The client has gone. */
         void cancel();
     }
@@ -72,7 +72,7 @@ final class JsonGateway {
      * @param done runs on that event loop when the answer is complete
      * @return the call, null if it was answered without one
      */
-    @Nullable
+    public @Nullable
     Exchange handle(ChannelHandlerContext context, FullHttpRequest request, Runnable done) {
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         GatewayRoutes.Route route = Table.ROUTES.find(new QueryStringDecoder(request.uri()).path());

@@ -37,7 +37,7 @@ import io.myriad.store.state.Caller;
  * auth revision at which it was issued; after any change of users or roles it is rejected as old, and the client
  * requests another.
  */
-final class JwtTokens implements Tokens {
+public final class JwtTokens implements Tokens {
 
     /** Longest token that is looked at. */
     static final int MAX_TOKEN_CHARS = 8192;
@@ -58,7 +58,7 @@ final class JwtTokens implements Tokens {
     }
 
     /** Reads the keys; throws with a message for the user if they are not there or do not fit the algorithm. */
-    static JwtTokens open(TokenSettings.Jwt settings, LongSupplier currentTimeMillis) throws IOException {
+    public static JwtTokens open(TokenSettings.Jwt settings, LongSupplier currentTimeMillis) throws IOException {
         JWSAlgorithm algorithm = JWSAlgorithm.parse(settings.signMethod());
         try {
             if (JWSAlgorithm.Family.HMAC_SHA.contains(algorithm) && settings.privateKey() != null) {

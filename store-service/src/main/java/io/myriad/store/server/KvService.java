@@ -26,7 +26,7 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** {@code etcdserverpb.KV}. */
-final class KvService {
+public final class KvService {
 
     /** A range that may return more keys than this leaves the event loop. */
     private static final long MAX_KEYS_ON_EVENT_LOOP = 500;
@@ -36,12 +36,12 @@ final class KvService {
     private final Supplier<@Nullable Executor> currentLoop;
 
     /** @param currentLoop the event loop that the calling thread belongs to */
-    KvService(StoreMember member, Supplier<@Nullable Executor> currentLoop) {
+    public KvService(StoreMember member, Supplier<@Nullable Executor> currentLoop) {
         this.member = member;
         this.currentLoop = currentLoop;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(KVGrpc.getServiceDescriptor(),
                 Map.of("Range", Methods.unary(this::range), "RangeStream", Methods.serverStreaming(this::rangeStream),
                         "Put", Methods.unary(this::put),

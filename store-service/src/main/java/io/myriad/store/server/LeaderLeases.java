@@ -13,7 +13,7 @@ import io.myriad.store.state.StoreMachine;
  * Answers requests that only the leader's lease clock can answer. Results are returned only after a quorum has
  * confirmed that this member is still the leader.
  */
-final class LeaderLeases {
+public final class LeaderLeases {
 
     private final StoreMachine machine;
     private final LeaseClock clock;
@@ -22,7 +22,7 @@ final class LeaderLeases {
     private final LeaseCheckpoints checkpoints;
     private final LongSupplier nanoTime;
 
-    LeaderLeases(StoreMachine machine, LeaseClock clock, ReplicatedLog log, LinearizableReads reads,
+    public LeaderLeases(StoreMachine machine, LeaseClock clock, ReplicatedLog log, LinearizableReads reads,
             LeaseCheckpoints checkpoints, LongSupplier nanoTime) {
         this.machine = machine;
         this.clock = clock;
@@ -33,7 +33,7 @@ final class LeaderLeases {
     }
 
     /** Renews a lease and returns its TTL in seconds, 0 if it does not exist. */
-    void renew(long id, LeaseCalls.Callback callback) {
+    public void renew(long id, LeaseCalls.Callback callback) {
         ask(callback, () -> renew(id, 0, callback));
     }
 

@@ -17,7 +17,7 @@ import io.myriad.store.state.StoreError;
  * Requests that only the leader can answer, and that are safe to repeat. A request is retried until it succeeds or
  * times out, and immediately when another member becomes leader, because the former one may never respond.
  */
-final class LeaderRequests {
+public final class LeaderRequests {
 
     private static final long RETRY_MILLIS = 50;
 
@@ -29,7 +29,7 @@ final class LeaderRequests {
 
     /** Sends the request once to the current leader; calls back with null on success, or with an error. */
     @FunctionalInterface
-    interface Attempt {
+    public interface Attempt {
         void ask(Consumer<@Nullable StoreError> outcome);
     }
 
@@ -83,12 +83,12 @@ final class LeaderRequests {
         }
     }
 
-    LeaderRequests(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime) {
+    public LeaderRequests(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime) {
         this(log, timeoutNanos, nanoTime, CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** @param later runs tasks after a short delay, on any thread; used for retries */
-    LeaderRequests(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime, Executor later) {
+    public LeaderRequests(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime, Executor later) {
         this.log = log;
         this.timeoutNanos = timeoutNanos;
         this.nanoTime = nanoTime;
@@ -96,14 +96,14 @@ final class LeaderRequests {
     }
 
     /** Retries until the request succeeds or times out. Calls back once, on any thread, with null or the last error. */
-    void ask(Attempt attempt, Consumer<@Nullable StoreError> done) {
+    public void ask(Attempt attempt, Consumer<@Nullable StoreError> done) {
         Request request = new Request(attempt, done);
         open.add(request);
         request.ask();
     }
 
     /** Repeats open requests when there is a new leader. To be called every few 100 ms. */
-    void doWork() {
+    public void doWork() {
         ReplicatedLog.Leadership leader = log.leadership();
         for (Request request : open) {
             if (leader.known() && leader.term() != request.term) {

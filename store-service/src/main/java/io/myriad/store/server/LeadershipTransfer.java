@@ -12,7 +12,7 @@ import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.state.StoreError;
 
 /** Transfers leadership to another member and waits until that member leads. */
-final class LeadershipTransfer {
+public final class LeadershipTransfer {
 
     private static final long POLL_MILLIS = 20;
 
@@ -20,14 +20,14 @@ final class LeadershipTransfer {
     private final long timeoutNanos;
     private final LongSupplier nanoTime;
 
-    LeadershipTransfer(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime) {
+    public LeadershipTransfer(ReplicatedLog log, long timeoutNanos, LongSupplier nanoTime) {
         this.log = log;
         this.timeoutNanos = timeoutNanos;
         this.nanoTime = nanoTime;
     }
 
     /** Begins; the callback gets null when the target leads, or an error. Only the leader can do this. Any thread. */
-    void begin(long target, Consumer<@Nullable StoreError> callback) {
+    public void begin(long target, Consumer<@Nullable StoreError> callback) {
         if (!log.leadership().local()) {
             callback.accept(StoreError.NOT_LEADER);
         } else if (!log.transferLeadership(target)) {

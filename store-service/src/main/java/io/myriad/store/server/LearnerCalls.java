@@ -15,7 +15,7 @@ import io.myriad.store.state.OperationDecoder;
 import io.myriad.store.state.StoreError;
 
 /** Rejects what etcd rejects on a learner: everything except serializable ranges, status and snapshots. */
-final class LearnerCalls implements ServerInterceptor {
+public final class LearnerCalls implements ServerInterceptor {
 
     private static final Set<String> ALLOWED = Set.of("etcdserverpb.Maintenance/Status",
             "etcdserverpb.Maintenance/Snapshot");
@@ -25,7 +25,7 @@ final class LearnerCalls implements ServerInterceptor {
     private final BooleanSupplier learner;
 
     /** @param learner whether this member is one */
-    LearnerCalls(BooleanSupplier learner) {
+    public LearnerCalls(BooleanSupplier learner) {
         this.learner = learner;
     }
 

@@ -13,7 +13,7 @@ import io.myriad.store.state.StoreError;
  * Lease renewals and remaining times, which only the leader knows. Other members forward these requests to it. A
  * renewal that a silent leader may have received is repeated with the next one; renewing twice does no harm.
  */
-final class LeaseCalls {
+public final class LeaseCalls {
 
     private final ReplicatedLog log;
     private final Forwarding leader;
@@ -21,7 +21,7 @@ final class LeaseCalls {
     private final LeaderLeases leases;
 
     /** Receives the result of a lease request. */
-    interface Callback {
+    public interface Callback {
         void done(long seconds);
 
         void failed(StoreError error);
@@ -29,12 +29,12 @@ final class LeaseCalls {
 
     /** Sends a request to the leader, which is another member; the response is null if there was none. */
     @FunctionalInterface
-    interface Forwarding {
+    public interface Forwarding {
         void ask(byte kind, byte[] body, Consumer<byte @Nullable []> callback);
     }
 
     /** @param leases used while this member is the leader */
-    LeaseCalls(ReplicatedLog log, Forwarding leader, LeaderRequests leaderRequests, LeaderLeases leases) {
+    public LeaseCalls(ReplicatedLog log, Forwarding leader, LeaderRequests leaderRequests, LeaderLeases leases) {
         this.log = log;
         this.leader = leader;
         this.leaderRequests = leaderRequests;
@@ -42,12 +42,12 @@ final class LeaseCalls {
     }
 
     /** Renews a lease and returns its TTL in seconds, 0 if it does not exist; or an error. */
-    void renew(long id, Callback callback) {
+    public void renew(long id, Callback callback) {
         ask(PeerRequests.RENEW, id, callback);
     }
 
     /** Returns the remaining seconds of a lease, -1 if it does not exist; or an error. */
-    void remaining(long id, Callback callback) {
+    public void remaining(long id, Callback callback) {
         ask(PeerRequests.TIME_TO_LIVE, id, callback);
     }
 
@@ -96,7 +96,7 @@ final class LeaseCalls {
     }
 
     /** Handles a request of another member. An empty response means failure, or that it is not a lease request. */
-    void respond(byte request, byte[] body, Consumer<byte[]> callback) {
+    public void respond(byte request, byte[] body, Consumer<byte[]> callback) {
         if (request != PeerRequests.RENEW && request != PeerRequests.TIME_TO_LIVE || body.length != Long.BYTES) {
             callback.accept(new byte[0]);
             return;

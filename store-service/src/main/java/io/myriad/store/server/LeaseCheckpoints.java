@@ -24,7 +24,7 @@ import io.myriad.store.state.StoreError;
  * checkpoint is in flight, and nothing is reset until its outcome is known. A checkpoint made after the renewal
  * already includes it and may be applied in any order.
  */
-final class LeaseCheckpoints {
+public final class LeaseCheckpoints {
 
     /** Leases of one checkpoint, as etcd has it. */
     static final int MAX_LEASES = 1000;
@@ -39,14 +39,14 @@ final class LeaseCheckpoints {
     private boolean underWay;
     private List<Runnable> waiting = new ArrayList<>();
 
-    LeaseCheckpoints(LeaseClock clock, LongSupplier nanoTime, Proposer proposer) {
+    public LeaseCheckpoints(LeaseClock clock, LongSupplier nanoTime, Proposer proposer) {
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.proposer = proposer;
     }
 
     /** One turn, to be called several times a second. Of who does not lead the clock wants nothing written down. */
-    void doWork() {
+    public void doWork() {
         LeaseClock.Checkpoint due;
         // Together, so that who renews one of these leases sees both.
         synchronized (this) {

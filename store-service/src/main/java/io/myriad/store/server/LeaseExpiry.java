@@ -10,7 +10,7 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.LeaseRequest;
 
 /** Proposes to revoke expired leases. Only the leader does this, by its own clock. */
-final class LeaseExpiry {
+public final class LeaseExpiry {
 
     /** Leases revoked in one turn. */
     static final int MAX_EXPIRED_LEASES = 500;
@@ -22,7 +22,7 @@ final class LeaseExpiry {
     private final LongSupplier nanoTime;
     private final Proposer proposer;
 
-    LeaseExpiry(LeaseClock clock, ReplicatedLog log, LongSupplier nanoTime, Proposer proposer) {
+    public LeaseExpiry(LeaseClock clock, ReplicatedLog log, LongSupplier nanoTime, Proposer proposer) {
         this.clock = clock;
         this.log = log;
         this.nanoTime = nanoTime;
@@ -30,7 +30,7 @@ final class LeaseExpiry {
     }
 
     /** One turn, to be called several times a second. A quorum has to confirm first that this member still leads: a leader that was paused or cut off revokes nothing. */
-    void doWork() {
+    public void doWork() {
         long term = log.leadership().term();
         if (!log.leadership().local()) {
             return;

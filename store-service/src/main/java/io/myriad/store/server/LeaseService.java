@@ -33,19 +33,19 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** {@code etcdserverpb.Lease}. */
-final class LeaseService {
+public final class LeaseService {
 
     private final StoreMember member;
     private final Tokens tokens;
     private final Supplier<@Nullable Executor> currentLoop;
 
-    LeaseService(StoreMember member, Tokens tokens, Supplier<@Nullable Executor> currentLoop) {
+    public LeaseService(StoreMember member, Tokens tokens, Supplier<@Nullable Executor> currentLoop) {
         this.member = member;
         this.tokens = tokens;
         this.currentLoop = currentLoop;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(LeaseGrpc.getServiceDescriptor(),
                 Map.of("LeaseGrant", Methods.unary(this::grant), "LeaseRevoke", Methods.unary(this::revoke),
                         "LeaseKeepAlive",

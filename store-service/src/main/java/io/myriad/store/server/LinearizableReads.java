@@ -15,7 +15,7 @@ import io.myriad.store.state.StoreError;
  * Waits until the local state includes all writes acknowledged before a read. Reads that arrive during a read index
  * round share the next one: a read must not use a round that started before it.
  */
-final class LinearizableReads {
+public final class LinearizableReads {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinearizableReads.class);
 
@@ -24,13 +24,13 @@ final class LinearizableReads {
     private List<Consumer<@Nullable StoreError>> next = new ArrayList<>();
     private boolean underWay;
 
-    LinearizableReads(ReplicatedLog log, LeaderRequests leaderRequests) {
+    public LinearizableReads(ReplicatedLog log, LeaderRequests leaderRequests) {
         this.log = log;
         this.leaderRequests = leaderRequests;
     }
 
     /** Calls back, on any thread, when a local read is linearizable, or with an error. */
-    void await(Consumer<@Nullable StoreError> callback) {
+    public void await(Consumer<@Nullable StoreError> callback) {
         if (log.readsAreLocal()) {
             callback.accept(null);
             return;

@@ -18,15 +18,15 @@ import io.myriad.store.api.lock.UnlockResponse;
  * {@code v3lockpb.Lock}. The head of a {@link KeyQueue} holds the lock. A client that disconnects while waiting leaves
  * the queue; one that holds the lock keeps it until it unlocks or its lease expires.
  */
-final class LockService {
+public final class LockService {
 
     private final BlockingCalls calls;
 
-    LockService(BlockingCalls calls) {
+    public LockService(BlockingCalls calls) {
         this.calls = calls;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(LockGrpc.getServiceDescriptor(),
                 Map.of("Lock", calls.unary(LockRequest.parser(), LockService::lock), "Unlock",
                         calls.unary(UnlockRequest.parser(), LockService::unlock)));

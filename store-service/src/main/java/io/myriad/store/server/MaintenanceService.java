@@ -37,19 +37,19 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
 /** {@code etcdserverpb.Maintenance}. */
-final class MaintenanceService {
+public final class MaintenanceService {
 
     private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){0,2}([-+].*)?");
 
     private final StoreMember member;
     private final Supplier<@Nullable Executor> currentLoop;
 
-    MaintenanceService(StoreMember member, Supplier<@Nullable Executor> currentLoop) {
+    public MaintenanceService(StoreMember member, Supplier<@Nullable Executor> currentLoop) {
         this.member = member;
         this.currentLoop = currentLoop;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(MaintenanceGrpc.getServiceDescriptor(),
                 Map.of("Status", ofUsers(this::status), "Alarm", Methods.unary(this::alarm),
                         "Snapshot", Methods.serverStreaming(new SnapshotService(member)::call),

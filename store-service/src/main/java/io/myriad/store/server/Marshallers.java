@@ -13,15 +13,15 @@ import io.myriad.store.grpc.MessageStream;
 import io.myriad.store.wire.WireMessage;
 
 /** gRPC marshallers: requests are passed as byte arrays, responses as the arrays that they consist of. */
-final class Marshallers {
+public final class Marshallers {
 
-    static final MethodDescriptor.Marshaller<byte[]> BYTES = new BytesMarshaller();
+    public static final MethodDescriptor.Marshaller<byte[]> BYTES = new BytesMarshaller();
     static final MethodDescriptor.Marshaller<WireMessage> MESSAGES = new MessageMarshaller();
 
     private Marshallers() {}
 
     /** A generated message as a response. */
-    static WireMessage of(MessageLite message) {
+    public static WireMessage of(MessageLite message) {
         return WireMessage.of(message.toByteArray());
     }
 

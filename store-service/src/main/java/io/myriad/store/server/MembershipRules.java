@@ -18,7 +18,7 @@ import io.myriad.store.state.StoreError;
  * mayAddMember}, {@code mayRemoveMember} and {@code mayPromoteMember}. Unlike in etcd, a member counts as connected
  * immediately, not after five seconds.
  */
-final class MembershipRules {
+public final class MembershipRules {
 
     /** What part of the leader's log a learner has to have, in percent. */
     private static final int READY_PERCENT = 90;
@@ -27,7 +27,7 @@ final class MembershipRules {
     private MembershipRules() {}
 
     /** Peer URLs in etcd's order; null if one of them is none, or there is none. */
-    static @Nullable List<String> urls(List<String> given) {
+    public static @Nullable List<String> urls(List<String> given) {
         List<String> urls = new ArrayList<>();
         for (String each : given) {
             try {

@@ -20,7 +20,7 @@ import io.myriad.store.wire.WireMessage;
  * Binds handlers to the methods of a generated service. Each handler takes the encoded request and returns a message
  * that encodes itself. Methods without a handler return UNIMPLEMENTED.
  */
-final class Methods {
+public final class Methods {
 
     private static final Logger LOG = LoggerFactory.getLogger(Methods.class);
 
@@ -28,24 +28,24 @@ final class Methods {
 
     /** Handles a request; exactly one answer. Runs on an event loop. */
     @FunctionalInterface
-    interface Unary {
+    public interface Unary {
         void call(byte[] request, Responder responder);
     }
 
     /** Handles a call whose answer is a stream. */
     @FunctionalInterface
-    interface ServerStreaming {
+    public interface ServerStreaming {
         void call(byte[] request, ServerCallStreamObserver<WireMessage> responses);
     }
 
     /** Handles a call that streams both ways. */
     @FunctionalInterface
-    interface Streaming {
+    public interface Streaming {
         StreamObserver<byte[]> call(ServerCallStreamObserver<WireMessage> responses);
     }
 
     /** A handler of one of the three shapes. */
-    sealed interface Handler {
+    public sealed interface Handler {
         record OfUnary(Unary unary) implements Handler {}
 
         record OfServerStreaming(ServerStreaming streaming) implements Handler {}
@@ -53,20 +53,20 @@ final class Methods {
         record OfStreaming(Streaming streaming) implements Handler {}
     }
 
-    static Handler unary(Unary handler) {
+    public static Handler unary(Unary handler) {
         return new Handler.OfUnary(handler);
     }
 
-    static Handler serverStreaming(ServerStreaming handler) {
+    public static Handler serverStreaming(ServerStreaming handler) {
         return new Handler.OfServerStreaming(handler);
     }
 
-    static Handler streaming(Streaming handler) {
+    public static Handler streaming(Streaming handler) {
         return new Handler.OfStreaming(handler);
     }
 
     /** A service with the methods of {@code generated} that have a handler, by name. */
-    static ServerServiceDefinition service(ServiceDescriptor generated, Map<String, Handler> handlers) {
+    public static ServerServiceDefinition service(ServiceDescriptor generated, Map<String, Handler> handlers) {
         ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(generated.getName())
                 .setSchemaDescriptor(generated.getSchemaDescriptor());
         Map<String, MethodDescriptor<byte[], WireMessage>> methods = new java.util.HashMap<>();
@@ -122,7 +122,7 @@ final class Methods {
     }
 
     /** A request as a generated message. */
-    static <T> T parse(Parser<T> parser, byte[] request) {
+    public static <T> T parse(Parser<T> parser, byte[] request) {
         try {
             return parser.parseFrom(request);
         } catch (InvalidProtocolBufferException e) {

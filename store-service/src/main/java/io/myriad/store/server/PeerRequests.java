@@ -3,21 +3,21 @@ package io.myriad.store.server;
 import io.myriad.store.raft.PeerTransport;
 
 /** The types of requests that members send to each other. The numbers are part of the peer protocol. */
-final class PeerRequests {
+public final class PeerRequests {
     /** Renews leases at the leader. */
-    static final byte RENEW = 2;
+    public static final byte RENEW = 2;
     /** Asks the leader for the remaining time of a lease. */
-    static final byte TIME_TO_LIVE = 3;
+    public static final byte TIME_TO_LIVE = 3;
     /** Asks for the list of members. */
-    static final byte MEMBERS = PeerTransport.MEMBERS;
+    public static final byte MEMBERS = PeerTransport.MEMBERS;
     /** Asks whether a member was removed. */
-    static final byte REMOVED = 5;
+    public static final byte REMOVED = 5;
     /** Asks for the applied index. */
-    static final byte APPLIED = 6;
+    public static final byte APPLIED = 6;
     /** Forwards a membership change to the leader. */
-    static final byte CHANGE = 7;
+    public static final byte CHANGE = 7;
     /** Asks for the checksum of the keys up to a revision. */
-    static final byte CHECKSUM = 8;
+    public static final byte CHECKSUM = 8;
 
     private PeerRequests() {}
 }

@@ -7,6 +7,6 @@ import io.myriad.store.state.Reply;
 
 /** Proposes an operation on behalf of the member itself. */
 @FunctionalInterface
-interface Proposer {
+public interface Proposer {
     void propose(Command command, byte[] payload, Consumer<Reply> completion);
 }

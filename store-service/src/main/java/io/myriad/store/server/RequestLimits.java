@@ -10,7 +10,7 @@ import io.myriad.flags.Flags;
  */
 public record RequestLimits(int bytes, int txnOperations) {
     /** How much larger than the largest request a gRPC message may be, as in etcd. */
-    static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
+    public static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
 
     static RequestLimits of(Flags flags) {
         return new RequestLimits(flags.integer("--max-request-bytes", 1, 512 << 20),

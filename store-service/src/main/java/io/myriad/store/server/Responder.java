@@ -15,7 +15,7 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** Sends the response of a unary call, once. */
-final class Responder {
+public final class Responder {
 
     private final ServerCallStreamObserver<WireMessage> observer;
     private final Caller caller;
@@ -26,11 +26,11 @@ final class Responder {
     }
 
     /** The caller. */
-    Caller caller() {
+    public Caller caller() {
         return caller;
     }
 
-    void answer(Reply reply) {
+    public void answer(Reply reply) {
         switch (reply) {
             case Reply.Message message -> answer(message.message());
             case StoreError error -> fail(error);
@@ -42,22 +42,22 @@ final class Responder {
         observer.onCompleted();
     }
 
-    void answer(MessageLite message) {
+    public void answer(MessageLite message) {
         answer(Marshallers.of(message));
     }
 
-    void fail(StoreError error) {
+    public void fail(StoreError error) {
         observer.onError(Statuses.of(error));
     }
 
-    void fail(StatusException status) {
+    public void fail(StatusException status) {
         observer.onError(status);
     }
 
-    boolean isCancelled() { return observer.isCancelled(); }
+    public boolean isCancelled() { return observer.isCancelled(); }
 
     /** Proposes the caller's operation and sends its reply on {@code origin}. */
-    void propose(StoreMember member, Command command, byte[] payload, @Nullable Operation decoded,
+    public void propose(StoreMember member, Command command, byte[] payload, @Nullable Operation decoded,
             @Nullable Executor origin) {
         member.propose(command, payload, decoded, caller, origin, this::isCancelled, this::answer);
     }

@@ -21,7 +21,7 @@ import io.myriad.store.state.Caller;
  * <p>etcd's simple tokens are random, stored by each member, and extended by use. These expire a fixed time after they
  * were issued, and clients then request another.
  */
-final class SimpleTokens implements Tokens {
+public final class SimpleTokens implements Tokens {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int PARTS = 4;
@@ -34,7 +34,7 @@ final class SimpleTokens implements Tokens {
      * @param ttlMillis how long a token is valid
      * @param currentTimeMillis milliseconds since 1970; members' clocks should not differ by minutes
      */
-    SimpleTokens(long ttlMillis, LongSupplier currentTimeMillis) {
+    public SimpleTokens(long ttlMillis, LongSupplier currentTimeMillis) {
         this.ttlMillis = ttlMillis;
         this.currentTimeMillis = currentTimeMillis;
     }

@@ -24,7 +24,7 @@ import io.myriad.store.state.StoreError;
  * <p>In-flight operations are still applied, so usage can exceed the quota by as much as a member has in flight.
  * Thread-safe.
  */
-final class SpaceQuota {
+public final class SpaceQuota {
 
     /** The alarm is disarmed below this percentage of the limit, to avoid flapping. */
     static final int ROOM_PERCENT = 95;
@@ -45,7 +45,7 @@ final class SpaceQuota {
      * @param limitBytes limit for the size on disk; negative: none
      * @param memoryLimitBytes limit for the index and cached values in memory
      */
-    SpaceQuota(long limitBytes, long memoryLimitBytes, long memberId, Alarms alarms, Proposer proposer) {
+    public SpaceQuota(long limitBytes, long memoryLimitBytes, long memberId, Alarms alarms, Proposer proposer) {
         this.limitBytes = limitBytes;
         this.memoryLimitBytes = memoryLimitBytes;
         this.memberId = memberId;
@@ -54,19 +54,19 @@ final class SpaceQuota {
     }
 
     /** Whether memory is nearly full, so that writes should wait for a checkpoint, which frees memory, instead of failing. */
-    boolean isMemoryTight(long memoryBytes) {
+    public boolean isMemoryTight(long memoryBytes) {
         return memoryBytes >= memoryLimitBytes / 100 * TIGHT_PERCENT;
     }
 
     /** Whether the quota admits an operation. Those that only remove data are always admitted. */
-    boolean admits(Command command, @Nullable Operation decoded, int payloadBytes, long usedBytes,
+    public boolean admits(Command command, @Nullable Operation decoded, int payloadBytes, long usedBytes,
             long memoryBytes) {
         return !adds(command, decoded) || (limitBytes < 0 || usedBytes + payloadBytes <= limitBytes)
                 && memoryBytes + payloadBytes <= memoryLimitBytes;
     }
 
     /** Whether an operation may add data. */
-    static boolean adds(Command command, @Nullable Operation decoded) {
+    public static boolean adds(Command command, @Nullable Operation decoded) {
         return switch (command) {
             case PUT, LEASE_GRANT -> true;
             case TXN -> decoded == null || decoded.mayPut();
@@ -75,7 +75,7 @@ final class SpaceQuota {
     }
 
     /** Rejects an operation after raising the alarm, so that the client can find out why. */
-    void refuse(long memoryBytes, Consumer<Reply> completion) {
+    public void refuse(long memoryBytes, Consumer<Reply> completion) {
         if (alarms.isRaised(Alarms.Type.NO_SPACE) || !propose(AlarmRequest.AlarmAction.ACTIVATE,
                 () -> completion.accept(StoreError.NO_SPACE))) {
             completion.accept(StoreError.NO_SPACE);
@@ -91,7 +91,7 @@ final class SpaceQuota {
     }
 
     /** Disarms this member's alarm when there is space again. To be called several times a second. */
-    void doWork(long usedBytes, long memoryBytes) {
+    public void doWork(long usedBytes, long memoryBytes) {
         if (!alarms.all().contains(new Alarms.Alarm(memberId, Alarms.Type.NO_SPACE, true))) {
             return;
         }

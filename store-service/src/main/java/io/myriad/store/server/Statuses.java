@@ -10,7 +10,7 @@ import io.grpc.StatusException;
 import io.myriad.store.state.StoreError;
 
 /** Converts store errors to gRPC statuses. */
-final class Statuses {
+public final class Statuses {
 
     private static final Map<StoreError, StatusException> EXCEPTIONS = new EnumMap<>(StoreError.class);
 
@@ -24,24 +24,24 @@ final class Statuses {
     private Statuses() {}
 
     /** The exception that ends a call with an error; shared, without a stack trace. */
-    static StatusException of(StoreError error) {
+    public static StatusException of(StoreError error) {
         return java.util.Objects.requireNonNull(EXCEPTIONS.get(error));
     }
 
-    static StatusException unimplemented(String what) {
+    public static StatusException unimplemented(String what) {
         return new Stackless(Status.UNIMPLEMENTED.withDescription(what));
     }
 
-    static StatusException invalid(String why) {
+    public static StatusException invalid(String why) {
         return new Stackless(Status.INVALID_ARGUMENT.withDescription(why));
     }
 
     /** An error of what is built on keys: a text without a code. */
-    static StatusException unknown(String text) {
+    public static StatusException unknown(String text) {
         return new Stackless(Status.UNKNOWN.withDescription(text));
     }
 
-    static StatusException internal() {
+    public static StatusException internal() {
         return new Stackless(Status.INTERNAL.withDescription("internal error"));
     }
 

@@ -190,15 +190,15 @@ public final class StoreMember implements AutoCloseable {
         return bootstrap;
     }
 
-    MemberOptions options() {
+    public MemberOptions options() {
         return options;
     }
 
-    Cluster cluster() {
+    public Cluster cluster() {
         return cluster;
     }
 
-    ClusterChanges changes() {
+    public ClusterChanges changes() {
         return changes;
     }
 
@@ -218,11 +218,11 @@ public final class StoreMember implements AutoCloseable {
         return checkpoint;
     }
 
-    CompactionBatches compactions() {
+    public CompactionBatches compactions() {
         return compactions;
     }
 
-    Defragmentation defragmentation() {
+    public Defragmentation defragmentation() {
         return defragmentation;
     }
 
@@ -348,12 +348,12 @@ public final class StoreMember implements AutoCloseable {
     }
 
     /** Captures the state to be written as an etcd database. Any thread; briefly blocks applying. */
-    EtcdExport export() {
+    public EtcdExport export() {
         return state.export(cluster.current());
     }
 
     /** The disk of this member's directory. */
-    DiskSpace disk() {
+    public DiskSpace disk() {
         return disk;
     }
 
@@ -374,13 +374,13 @@ public final class StoreMember implements AutoCloseable {
     }
 
     /** Proposes an operation on behalf of a client; {@code decoded} is the payload if it is a key operation. */
-    void propose(Caller caller, Command command, byte[] payload, @Nullable Operation decoded,
+    public void propose(Caller caller, Command command, byte[] payload, @Nullable Operation decoded,
             Consumer<Reply> completion) {
         propose(command, payload, decoded, caller, null, () -> false, completion);
     }
 
     /** Proposes an operation of the member itself. */
-    void propose(Command command, byte[] payload, Consumer<Reply> completion) {
+    public void propose(Command command, byte[] payload, Consumer<Reply> completion) {
         propose(command, payload, null, null, null, () -> false, completion);
     }
 
@@ -391,7 +391,7 @@ public final class StoreMember implements AutoCloseable {
      * @param origin runs the completion; null: any thread
      * @param abandoned whether the client has disconnected; the operation is then dropped unless it was already sent
      */
-    void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
+    public void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
             @Nullable Executor origin, BooleanSupplier abandoned, Consumer<Reply> completion) {
         if (payload.length > options.requests().bytes()) {
             completion.accept(StoreError.REQUEST_TOO_LARGE);
@@ -423,22 +423,22 @@ public final class StoreMember implements AutoCloseable {
     }
 
     /** Calls back when a local read is linearizable, or with an error. */
-    void awaitRead(Consumer<@Nullable StoreError> callback) {
+    public void awaitRead(Consumer<@Nullable StoreError> callback) {
         reads.await(callback);
     }
 
     /** Transfers leadership; calls back when the member leads, or with an error. */
-    void transferLeadership(long memberId, Consumer<@Nullable StoreError> callback) {
+    public void transferLeadership(long memberId, Consumer<@Nullable StoreError> callback) {
         transfer.begin(memberId, callback);
     }
 
     /** Handles lease requests of clients. */
-    LeaseCalls leaseCalls() {
+    public LeaseCalls leaseCalls() {
         return leaseCalls;
     }
 
     /** An ID for a lease whose client did not choose one. */
-    long newLeaseId() {
+    public long newLeaseId() {
         long id = nextLeaseId.incrementAndGet() & Long.MAX_VALUE;
         return id == 0 ? newLeaseId() : id;
     }

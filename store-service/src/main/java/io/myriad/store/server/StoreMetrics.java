@@ -93,7 +93,7 @@ public final class StoreMetrics {
     }
 
     /** {@code INVALID_ARGUMENT} as {@code InvalidArgument}. */
-    static String goName(Status.Code code) {
+    public static String goName(Status.Code code) {
         if (code == Status.Code.OK) {
             return "OK";
         }
@@ -105,7 +105,7 @@ public final class StoreMetrics {
     }
 
     /** Counts health checks. */
-    MetricRegistry.CounterFamily healthChecks() {
+    public MetricRegistry.CounterFamily healthChecks() {
         return healthChecks;
     }
 
@@ -119,7 +119,7 @@ public final class StoreMetrics {
     }
 
     /** Counts calls and bytes. */
-    ServerStreamTracer.Factory tracer() {
+    public ServerStreamTracer.Factory tracer() {
         return new ServerStreamTracer.Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
@@ -235,7 +235,7 @@ public final class StoreMetrics {
     }
 
     /** All of it in Prometheus' text format, and what there is to say of the process. */
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder(registry.text());
         ProcessMetrics.read().write(text);
         JvmMetrics.write(text);

@@ -6,7 +6,7 @@ import io.myriad.store.state.AuthState;
 import io.myriad.store.state.Caller;
 
 /** Issues and verifies the auth tokens that users get for their password. Thread-safe. */
-interface Tokens {
+public interface Tokens {
 
     /** A new token of a user; null if this member only checks what others have issued. */
     @Nullable

@@ -10,7 +10,7 @@ import io.myriad.store.state.Operation;
  * Recognizes operations that replace a value by one of about the same size. They are accepted when disk space is low:
  * clients such as Kubernetes update an object before they delete it.
  */
-final class Updates {
+public final class Updates {
 
     /** How much longer a value may be than the previous one. */
     private static final int MARK_BYTES = 1024;
@@ -18,7 +18,7 @@ final class Updates {
     private Updates() {}
 
     /** Whether an operation puts nothing but keys that are there, with values that are hardly longer. */
-    static boolean isUpdate(Operation operation, StoreView view) {
+    public static boolean isUpdate(Operation operation, StoreView view) {
         return switch (operation) {
             case Operation.Put put -> {
                 KeyVersion before = view.get(put.key());

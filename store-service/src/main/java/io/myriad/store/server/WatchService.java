@@ -22,7 +22,7 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** {@code etcdserverpb.Watch}. */
-final class WatchService {
+public final class WatchService {
 
     /** Bytes that may wait in a stream before its watchers are held back in the history. */
     static final int STREAM_BUFFER_BYTES = 1 << 20;
@@ -33,12 +33,12 @@ final class WatchService {
     private final StoreMember member;
     private final Tokens tokens;
 
-    WatchService(StoreMember member, Tokens tokens) {
+    public WatchService(StoreMember member, Tokens tokens) {
         this.member = member;
         this.tokens = tokens;
     }
 
-    ServerServiceDefinition definition() {
+    public ServerServiceDefinition definition() {
         return Methods.service(WatchGrpc.getServiceDescriptor(), Map.of("Watch", Methods.streaming(this::watch)));
     }
 
