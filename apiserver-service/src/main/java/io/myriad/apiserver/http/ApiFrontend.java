@@ -41,7 +41,7 @@ public final class ApiFrontend implements CallHandler {
      * @param credentials removes the headers that these have read
      * @param authorizer decides what they may do
      */
-    record Guards(Authenticator authenticator, ClientCertificates certificates, @Nullable FrontProxy frontProxy,
+    public record Guards(Authenticator authenticator, ClientCertificates certificates, @Nullable FrontProxy frontProxy,
             Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
 
     private final Guards guards;
@@ -56,7 +56,7 @@ public final class ApiFrontend implements CallHandler {
     private final @Nullable RequestAuditor auditor;
     private final RandomGenerator random;
 
-    ApiFrontend(Guards guards, RequestLimits limits, LargeRequests bodies, Router router, ResultWriter results,
+    public ApiFrontend(Guards guards, RequestLimits limits, LargeRequests bodies, Router router, ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
         this.guards = guards;

@@ -12,7 +12,7 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.audit.AuditRecord;
 
 /** Records the response to an audited request. */
-final class AuditedResponse {
+public final class AuditedResponse {
     /** Of an answer that is written piece by piece; larger ones are recorded without their object. */
     private static final int MAX_GATHERED_BYTES = 16 << 20;
 
@@ -28,7 +28,7 @@ final class AuditedResponse {
         this.watch = watch;
     }
 
-    AuditRecord record() {
+    public AuditRecord record() {
         return record;
     }
 
@@ -53,7 +53,7 @@ final class AuditedResponse {
     }
 
     /** The handler is done: what is not a watch has been answered, or never will be. */
-    void handled() {
+    public void handled() {
         if (!watch) {
             record.complete(call.answered() ? call.status() : 200, null);
         }

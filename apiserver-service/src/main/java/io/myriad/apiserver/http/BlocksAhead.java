@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param <T> a block
  */
-final class BlocksAhead<T> {
+public final class BlocksAhead<T> {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
     private static final int MOST = 2 * PROCESSORS;
     private static final int IDLE_SECONDS = 10;
@@ -43,7 +43,7 @@ final class BlocksAhead<T> {
     }
 
     /** The blocks of all answers that wait for a thread. */
-    static int waiting() {
+    public static int waiting() {
         return THREADS.getQueue().size();
     }
 

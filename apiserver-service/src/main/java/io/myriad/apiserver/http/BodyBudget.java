@@ -8,20 +8,20 @@ import java.util.concurrent.atomic.AtomicLong;
  * The memory for request bodies that are being received, or wait. A user may use as much as is left for all others: a single
  * one at most half, two of them a third each, so that there is always some for the next. Thread-safe.
  */
-final class BodyBudget {
+public final class BodyBudget {
     /** Who has not been asked for a name yet. */
-    static final String UNKNOWN = "";
+    public static final String UNKNOWN = "";
 
     private final long max;
     private final AtomicLong taken = new AtomicLong();
     private final Map<String, Long> held = new ConcurrentHashMap<>();
 
-    BodyBudget(long max) {
+    public BodyBudget(long max) {
         this.max = max;
     }
 
     /** Takes memory for a caller; false when it may have no more. What was taken is to be given back. */
-    boolean take(String caller, int bytes) {
+    public boolean take(String caller, int bytes) {
         if (bytes == 0) {
             return true;
         }
@@ -33,7 +33,7 @@ final class BodyBudget {
         return false;
     }
 
-    void give(String caller, int bytes) {
+    public void give(String caller, int bytes) {
         if (bytes > 0) {
             held.computeIfPresent(caller, (same, all) -> all == bytes ? null : all - bytes);
             taken.addAndGet(-bytes);
@@ -41,7 +41,7 @@ final class BodyBudget {
     }
 
     /** What all callers hold together. */
-    long taken() {
+    public long taken() {
         return taken.get();
     }
 }

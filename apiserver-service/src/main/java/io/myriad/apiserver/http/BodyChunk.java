@@ -1,7 +1,7 @@
 package io.myriad.apiserver.http;
 
 /** A part of a body that is gathered before it is sent. Used by one thread. */
-interface BodyChunk {
+public interface BodyChunk {
     /** Takes as many bytes as there is room for; returns how many. */
     int add(byte[] bytes, int offset, int length);
 

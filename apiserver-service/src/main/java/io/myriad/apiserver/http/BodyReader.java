@@ -25,7 +25,7 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 
 /** Decodes the object in a request body, in any supported format, and checks that its kind matches the path. */
-final class BodyReader {
+public final class BodyReader {
     private static final String ACCEPTED = "application/json, application/yaml, application/vnd.kubernetes.protobuf";
 
     private BodyReader() {}
@@ -39,12 +39,12 @@ final class BodyReader {
      * @return the tree, with {@code apiVersion} and {@code kind}
      * @throws StatusException 415 for another format, 400 for what cannot be read
      */
-    static ObjectNode read(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type, WriteRequest request) {
+    public static ObjectNode read(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type, WriteRequest request) {
         return recorded(call, parsed(call, kind, type, request), object -> {});
     }
 
     /** Whether a body is protobuf that nobody wants to record, so that it need not be decoded. */
-    static boolean isUnseenProtobuf(HttpCall call) {
+    public static boolean isUnseenProtobuf(HttpCall call) {
         AuditedResponse audited = call.audit();
         return (audited == null || !audited.record().wantsRequest())
                 && format(call, true) == OutputFormat.Encoding.PROTOBUF;
@@ -80,7 +80,7 @@ final class BodyReader {
      * @throws StatusException as {@link #read(HttpCall, GroupVersionKind, ObjectType, WriteRequest)}; 422 for a custom
      *             resource of another kind
      */
-    static ObjectNode read(HttpCall call, ServedResource resource, WriteRequest request) {
+    public static ObjectNode read(HttpCall call, ServedResource resource, WriteRequest request) {
         if (!resource.custom()) {
             return recorded(call, parsed(call, resource.kind(), resource.type(), request), resource::applyDefaults);
         }
@@ -114,7 +114,7 @@ final class BodyReader {
      *
      * @param kind the name of the kind of options
      */
-    static ObjectNode readOptions(HttpCall call, String kind, ObjectType type, WriteRequest request) {
+    public static ObjectNode readOptions(HttpCall call, String kind, ObjectType type, WriteRequest request) {
         ObjectNode object = switch (format(call, true)) {
             case JSON -> options(call.body(), type);
             case YAML -> YamlReader.read(call.body(), type).object();
@@ -227,7 +227,7 @@ final class BodyReader {
      * @param versions the values of {@code apiVersion} that are taken
      * @param kind what it is read as
      */
-    static ObjectNode readAnyOf(HttpCall call, Set<String> versions, GroupVersionKind kind, ObjectType type,
+    public static ObjectNode readAnyOf(HttpCall call, Set<String> versions, GroupVersionKind kind, ObjectType type,
             WriteRequest request) {
         JsonReader.Parsed parsed = switch (format(call, true)) {
             case JSON -> json(call, kind, type);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.codec.ByteSink;
 
 /** Gathers a part of a body in pooled chunks. */
-final class ChunkSink implements ByteSink {
+public final class ChunkSink implements ByteSink {
     private final ResponseStream stream;
     private final Consumer<BodyChunk> full;
     private final byte[] single = new byte[1];
@@ -50,7 +50,7 @@ final class ChunkSink implements ByteSink {
     }
 
     /** Passes on what has been gathered, full or not. */
-    void flush() {
+    public void flush() {
         BodyChunk gathered = chunk;
         if (gathered != null && !gathered.isEmpty()) {
             chunk = null;
@@ -59,7 +59,7 @@ final class ChunkSink implements ByteSink {
     }
 
     /** Forgets what has been gathered. */
-    void drop() {
+    public void drop() {
         if (chunk != null) {
             chunk.drop();
             chunk = null;

@@ -10,12 +10,12 @@ import io.myriad.api.codec.ByteSink;
  * Writes a large body from a virtual thread in pooled chunks. Only a few chunks are in flight, so that a slow client
  * occupies a few megabytes at most. Clients that stop reading are disconnected.
  */
-final class ChunkedBody implements ByteSink {
+public final class ChunkedBody implements ByteSink {
     /** What ends the writing when client disconnected. */
-    static final class ClientGoneException extends RuntimeException {
+    public static final class ClientGoneException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        ClientGoneException(String message) {
+        public ClientGoneException(String message) {
             super(message, null, false, false);
         }
     }
@@ -28,7 +28,7 @@ final class ChunkedBody implements ByteSink {
     private final ChunkSink gathered;
     private long written;
 
-    ChunkedBody(ResponseStream stream) {
+    public ChunkedBody(ResponseStream stream) {
         this.stream = stream;
         this.gathered = new ChunkSink(stream, this::send);
     }
@@ -46,17 +46,17 @@ final class ChunkedBody implements ByteSink {
     }
 
     /** How many bytes were written, without those in chunks from elsewhere. */
-    long written() {
+    public long written() {
         return written;
     }
 
     /** Gathers a part of the body in chunks, on any thread. They are for {@link #send} when it is their turn. */
-    ChunkSink part(Consumer<BodyChunk> full) {
+    public ChunkSink part(Consumer<BodyChunk> full) {
         return new ChunkSink(stream, full);
     }
 
     /** Sends a chunk that was filled elsewhere, after what has been sent before. */
-    void send(BodyChunk full) {
+    public void send(BodyChunk full) {
         try {
             if (!permits.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 full.drop();
@@ -77,19 +77,19 @@ final class ChunkedBody implements ByteSink {
     }
 
     /** Sends what has been gathered so far. */
-    void flush() {
+    public void flush() {
         gathered.flush();
     }
 
     /** Sends what is left and ends the body. */
-    void end() {
+    public void end() {
         gathered.flush();
         gathered.drop();
         stream.end();
     }
 
     /** Gives up: the client sees a body that is not whole. */
-    void abort() {
+    public void abort() {
         gathered.drop();
         stream.abort();
     }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * Verifies client certificates against the certificate authorities, including their extended key usage. Results are
  * cached for a minute, because requests share connections.
  */
-final class ClientCertificates {
+public final class ClientCertificates {
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String ANY_PURPOSE = "2.5.29.37.0";
     private static final int MAX_REMEMBERED = 20_000;
@@ -51,7 +51,7 @@ final class ClientCertificates {
     private volatile Trust trust;
 
     /** @param authorities those that count now */
-    ClientCertificates(Supplier<List<X509Certificate>> authorities, InstantSource clock) {
+    public ClientCertificates(Supplier<List<X509Certificate>> authorities, InstantSource clock) {
         this.authorities = authorities;
         this.clock = clock;
         this.trust = Trust.in(authorities.get());

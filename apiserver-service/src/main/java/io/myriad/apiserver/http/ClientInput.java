@@ -16,7 +16,7 @@ import io.myriad.apiserver.proxy.BackendRequest;
  * Hands what a client sends from the event loop to a thread that forwards it to a backend. The channel is not read
  * while that thread lags behind.
  */
-final class ClientInput implements BackendRequest.Body {
+public final class ClientInput implements BackendRequest.Body {
     /** With this many pieces waiting, reading stops. */
     private static final int MAX_PIECES = 16;
     private static final byte[] END = new byte[0];
@@ -28,17 +28,17 @@ final class ClientInput implements BackendRequest.Body {
     private boolean discarding;
 
     /** @param length how many bytes the client has announced, or -1 */
-    ClientInput(Channel channel, long length) {
+    public ClientInput(Channel channel, long length) {
         this.channel = channel;
         this.length = length;
     }
 
-    long length() {
+    public long length() {
         return length;
     }
 
     /** Adds a copy of a piece. On the event loop. */
-    void add(ByteBuf piece) {
+    public void add(ByteBuf piece) {
         if (!discarding && piece.isReadable()) {
             pieces.add(ByteBufUtil.getBytes(piece));
             if (pieces.size() >= MAX_PIECES) {
@@ -48,12 +48,12 @@ final class ClientInput implements BackendRequest.Body {
     }
 
     /** The input is complete. */
-    void end() {
+    public void end() {
         pieces.add(END);
     }
 
     /** Fails the reader, and drops all further input. On the event loop. */
-    void discard() {
+    public void discard() {
         discarding = true;
         pieces.clear();
         pieces.add(TRUNCATED);

@@ -14,13 +14,13 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 
 /** Serves the old list of the control plane's components; of those only the store can be asked from here. */
-final class ComponentStatuses {
+public final class ComponentStatuses {
     private static final String STORE = "etcd-0";
 
     private final BooleanSupplier storeAnswers;
     private final ResultWriter results;
 
-    ComponentStatuses(BooleanSupplier storeAnswers, ResultWriter results) {
+    public ComponentStatuses(BooleanSupplier storeAnswers, ResultWriter results) {
         this.storeAnswers = storeAnswers;
         this.results = results;
     }

@@ -12,7 +12,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
 /** What a client wants of a connection into a pod, a service or a node, as the object that admission sees. */
-final class ConnectOptions {
+public final class ConnectOptions {
     /** True unless the query says otherwise. */
     private static final Set<String> OUTPUTS = Set.of("stdout", "stderr");
 
@@ -24,7 +24,7 @@ final class ConnectOptions {
      * @param rest the path behind {@code proxy}, without a leading slash
      * @param type the type of {@code kind}
      */
-    static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {
+    public static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {
         ObjectNode options = JsonNodeFactory.instance.objectNode().put("kind", kind.kind()).put("apiVersion",
                 kind.apiVersion());
         for (Field field : type.fields()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Removes the headers that say who a client is or wants to be: credentials, those of a front proxy, and impersonation.
  * This happens once, right after authentication, so that no handler can forward them to a backend.
  */
-final class CredentialHeaders {
+public final class CredentialHeaders {
     private static final List<String> NAMES = List.of("Authorization", "X-Remote-User", "X-Remote-Uid",
             "X-Remote-Group");
     private static final List<String> PREFIXES = List.of("Impersonate-", "X-Remote-Extra-");
@@ -22,7 +22,7 @@ final class CredentialHeaders {
     private final List<String> prefixes;
 
     /** @param proxy the front proxy, whose headers are removed beside the standard ones, or null */
-    CredentialHeaders(@Nullable RequestHeaderConfig proxy) {
+    public CredentialHeaders(@Nullable RequestHeaderConfig proxy) {
         this.names = proxy == null
                 ? NAMES
                 : union(List.of(NAMES, proxy.userHeaders(), proxy.uidHeaders(), proxy.groupHeaders()));

@@ -9,7 +9,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
 
 /** The served resources that are deprecated, and what their clients are told with every answer. */
-final class Deprecations {
+public final class Deprecations {
     private static final Map<GroupVersionResource, String> TEXTS = Map.of(
             new GroupVersionResource("", "v1", "endpoints"),
             "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
@@ -31,7 +31,7 @@ final class Deprecations {
     private Deprecations() {}
 
     /** Warns the client of a call about {@code resource}, if there is reason to. */
-    static void warn(HttpCall call, Resource resource) {
+    public static void warn(HttpCall call, Resource resource) {
         String text = text(resource);
         if (text != null) {
             call.warnings().accept(text);
@@ -39,7 +39,7 @@ final class Deprecations {
     }
 
     /** The release that will not serve it any more, empty if there is none yet; null if it is not deprecated. */
-    static @Nullable String removed(Resource resource) {
+    public static @Nullable String removed(Resource resource) {
         if (text(resource) == null) {
             return null;
         }

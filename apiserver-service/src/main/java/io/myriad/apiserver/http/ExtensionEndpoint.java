@@ -21,7 +21,7 @@ import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
 /** Serves what other servers serve, by passing requests on to them. */
-final class ExtensionEndpoint {
+public final class ExtensionEndpoint {
     private static final String OPENAPI = "/openapi/v3";
 
     private final Supplier<Extensions> extensions;
@@ -29,7 +29,7 @@ final class ExtensionEndpoint {
     private final ReverseProxy proxy;
     private final SimulatedMetrics metrics;
 
-    ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, ReverseProxy proxy,
+    public ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, ReverseProxy proxy,
             SimulatedMetrics metrics) {
         this.extensions = extensions;
         this.servers = servers;

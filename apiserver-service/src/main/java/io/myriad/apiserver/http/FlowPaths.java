@@ -6,13 +6,13 @@ import java.util.List;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 
 /** Shows which requests wait or are served. These paths are not in the index, as upstream's are not. */
-final class FlowPaths implements NonResourcePaths.PathHandler {
+public final class FlowPaths implements NonResourcePaths.PathHandler {
     private static final String ROOT = "/debug/api_priority_and_fairness/";
 
     private final FlowControl control;
     private final InstantSource clock;
 
-    FlowPaths(FlowControl control, InstantSource clock) {
+    public FlowPaths(FlowControl control, InstantSource clock) {
         this.control = control;
         this.clock = clock;
     }

@@ -15,13 +15,13 @@ import io.netty.handler.codec.http2.Http2Stream;
  * event loop passes them on as they are, unless the client has room for less. Netty would make each frame of its own and
  * copy it once more for TLS.
  */
-final class FramedChunk implements BodyChunk, FlowControlled {
+public final class FramedChunk implements BodyChunk, FlowControlled {
     private static final int HEAD_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH;
     /** What every client takes. */
     private static final int FRAME_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
     private static final int FRAMES = 15;
     /** The payload of a full chunk. */
-    static final int BYTES = FRAMES * FRAME_BYTES;
+    public static final int BYTES = FRAMES * FRAME_BYTES;
 
     private final Channel connection;
     private final int streamId;

@@ -18,7 +18,7 @@ import io.myriad.certificates.CertificateSubject;
  * Authenticates users by the headers of an authenticating proxy ({@code --requestheader-*}), accepted only over
  * connections with the proxy's client certificate.
  */
-final class FrontProxy {
+public final class FrontProxy {
     private final ClientCertificates certificates;
     private final List<String> allowedNames;
     private final List<String> userHeaders;
@@ -26,7 +26,7 @@ final class FrontProxy {
     private final List<String> groupHeaders;
     private final List<String> extraPrefixes;
 
-    FrontProxy(ClientCertificates certificates, List<String> allowedNames, List<String> userHeaders,
+    public FrontProxy(ClientCertificates certificates, List<String> allowedNames, List<String> userHeaders,
             List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {
         this.certificates = certificates;
         this.allowedNames = allowedNames;

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * is left by it, garbage or not, and fills a small heap now and then. Known after a collection, and forgotten soon: a heap
  * that needs no collection has room, whatever the last one left.
  */
-final class HeapAfterCollection {
+public final class HeapAfterCollection {
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int SAMPLES = 8;
 
@@ -40,7 +40,7 @@ final class HeapAfterCollection {
     }
 
     /** The heap of this process. */
-    static HeapAfterCollection ofProcess() {
+    public static HeapAfterCollection ofProcess() {
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP).toList();
@@ -59,7 +59,7 @@ final class HeapAfterCollection {
     }
 
     /** Takes a sample, and returns the least of the last ones. */
-    int samplePercent() {
+    public int samplePercent() {
         percents.add(latest());
         return (int) percents.get();
     }

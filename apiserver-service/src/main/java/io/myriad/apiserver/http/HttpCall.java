@@ -35,7 +35,7 @@ public final class HttpCall {
     private RequestDeadlines.@Nullable Running deadline;
     private @Nullable ClientInput upload;
 
-    HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
+    public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
         this.method = method;
         this.target = target;
@@ -83,18 +83,18 @@ public final class HttpCall {
     }
 
     /** The body of a request to a {@code proxy} subresource, which arrives while it is forwarded; otherwise null. */
-    @Nullable
+    public @Nullable
     ClientInput upload() {
         return upload;
     }
 
     /** Sets the streamed body, before the call is dispatched. */
-    void upload(@Nullable ClientInput input) {
+    public void upload(@Nullable ClientInput input) {
         upload = input;
     }
 
     /** Runs an action on the event loop if the client leaves before the response has begun. */
-    void onAbandoned(Runnable action) {
+    public void onAbandoned(Runnable action) {
         responseWriter.onAbandoned(action);
     }
 
@@ -119,7 +119,7 @@ public final class HttpCall {
     }
 
     /** Warnings that travel with the answer, whatever it is. */
-    Warnings warnings() {
+    public Warnings warnings() {
         return warnings;
     }
 
@@ -136,25 +136,25 @@ public final class HttpCall {
     }
 
     /** What is recorded of the call, or null. */
-    @Nullable
+    public @Nullable
     AuditedResponse audit() {
         return audit;
     }
 
     /** Leaves the seats of the request here, until it has ended or somebody takes them over. */
-    void seats(Flow.Seats taken) {
+    public void seats(Flow.Seats taken) {
         seats = taken;
     }
 
     /** The seats of the request, which the caller has to give back; null if there are none. */
-    Flow.@Nullable Seats takeSeats() {
+    public Flow.@Nullable Seats takeSeats() {
         Flow.Seats taken = seats;
         seats = null;
         return taken;
     }
 
     /** Gives back the seats of the request, unless that has happened or somebody has taken them over. */
-    void releaseSeats() {
+    public void releaseSeats() {
         Flow.Seats taken = takeSeats();
         if (taken != null) {
             taken.close();
@@ -162,12 +162,12 @@ public final class HttpCall {
     }
 
     /** Sets the deadline that the call runs under. */
-    void deadline(RequestDeadlines.Running running) {
+    public void deadline(RequestDeadlines.Running running) {
         deadline = running;
     }
 
     /** Ends the deadline and gives back the seats of a call that turns out to be long-running. */
-    void becomeLongRunning() {
+    public void becomeLongRunning() {
         releaseSeats();
         if (deadline != null) {
             deadline.close();
@@ -175,7 +175,7 @@ public final class HttpCall {
     }
 
     /** Runs the handler of the call, on the thread of the call. */
-    void during(Runnable handling) {
+    public void during(Runnable handling) {
         responseWriter.during(handling);
     }
 
@@ -190,12 +190,12 @@ public final class HttpCall {
     }
 
     /** The length of the answer's body as it was sent, once it is complete; 0 for streams that go on. */
-    long sentBytes() {
+    public long sentBytes() {
         return sentBytes;
     }
 
     /** A streamed body is complete. */
-    void sent(long bytes) {
+    public void sent(long bytes) {
         sentBytes = bytes;
     }
 
@@ -251,7 +251,7 @@ public final class HttpCall {
      * @param server takes what the client sends
      * @return takes what the server sends
      */
-    ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
+    public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
         begin(101);
         return responseWriter.tunnel(headers, server);
     }

@@ -320,14 +320,14 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** How long each event loop takes to turn to a connection. */
-    List<StandingDelay> loopDelays() {
+    public List<StandingDelay> loopDelays() {
         List<StandingDelay> delays = new ArrayList<>();
         loops.forEach(loop -> delays.add(new StandingDelay(loop, System::nanoTime)));
         return delays;
     }
 
     /** How long a request waits for a thread. */
-    StandingDelay queueDelay() {
+    public StandingDelay queueDelay() {
         return new StandingDelay(callThreads, System::nanoTime);
     }
 
@@ -407,7 +407,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** How many HTTP/2 clients have not been told to go away. */
-    int settledCount() {
+    public int settledCount() {
         int count = 0;
         for (Channel connection : connections) {
             count += stays(connection) ? 1 : 0;
@@ -421,7 +421,7 @@ public final class HttpListener implements AutoCloseable {
      * @param number how many, at most
      * @return their connections, as {@link ResponseStream#connection} names them
      */
-    Set<Object> sendAway(int number) {
+    public Set<Object> sendAway(int number) {
         // The group's order is that of hash codes, so nobody is chosen for being early or late.
         Set<Object> chosen = new HashSet<>();
         for (Channel connection : connections) {
@@ -437,12 +437,12 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Whether new connections are closed at once. */
-    void overloaded(boolean now) {
+    public void overloaded(boolean now) {
         overloaded = now;
     }
 
     /** Closes connections, after some time for the answers under way. */
-    void closeSoon(Set<Object> leaving) {
+    public void closeSoon(Set<Object> leaving) {
         for (Channel connection : connections) {
             if (leaving.contains(connection)) {
                 rejections.add(RejectionCounter.Reason.OVERLOAD);
@@ -453,7 +453,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Accepts no more connections, and tells clients to go elsewhere; requests under way go on. */
-    void drain() {
+    public void drain() {
         draining = true;
         InProcessTransport.closed(this);
         listening.close().awaitUninterruptibly();
@@ -474,7 +474,7 @@ public final class HttpListener implements AutoCloseable {
      *
      * @param patience how long that may take
      */
-    void awaitDrained(Duration patience) {
+    public void awaitDrained(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         try {
             // In this order: a connection is no longer leaving once its last call counts.

@@ -7,9 +7,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the discovery document and key set of the service account issuer, with which others verify its tokens. */
-final class IssuerPaths implements NonResourcePaths.PathHandler {
+public final class IssuerPaths implements NonResourcePaths.PathHandler {
     private static final String DISCOVERY = "/.well-known/openid-configuration";
-    static final String KEYS = "/openid/v1/jwks";
+    public static final String KEYS = "/openid/v1/jwks";
 
     private final byte[] document;
     private final byte[] keys;
@@ -20,7 +20,7 @@ final class IssuerPaths implements NonResourcePaths.PathHandler {
      * @param algorithms how tokens are signed
      * @param keys the key set as JSON
      */
-    IssuerPaths(String issuer, String keysAt, List<String> algorithms, String keys) {
+    public IssuerPaths(String issuer, String keysAt, List<String> algorithms, String keys) {
         ObjectNode description = JsonNodeFactory.instance.objectNode().put("issuer", issuer).put("jwks_uri", keysAt);
         description.putArray("response_types_supported").add("id_token");
         description.putArray("subject_types_supported").add("public");

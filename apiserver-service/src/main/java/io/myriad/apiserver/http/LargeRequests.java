@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * Limits the concurrent processing of large request bodies, because the decoded and encoded forms of an object take
  * several times the memory of its text. Requests over the limit wait, including those of administrators. Thread-safe.
  */
-final class LargeRequests {
+public final class LargeRequests {
     /** Bodies up to this size are not counted: the number of requests bounds them. */
     static final int SMALL_BYTES = 8 << 10;
     /** What is made of a body, as a multiple of it. */
@@ -19,7 +19,7 @@ final class LargeRequests {
     private final Duration patience;
 
     /** @param bytes how much may be in use */
-    LargeRequests(long bytes, Duration patience) {
+    public LargeRequests(long bytes, Duration patience) {
         this.kibibytes = (int) Math.clamp(bytes >> 10, 1, Integer.MAX_VALUE);
         this.free = new Semaphore(kibibytes, true);
         this.patience = patience;
@@ -30,7 +30,7 @@ final class LargeRequests {
      *
      * @return what is to be given back, or -1 when there was none for too long
      */
-    int take(int bodyBytes) {
+    public int take(int bodyBytes) {
         if (bodyBytes <= SMALL_BYTES) {
             return 0;
         }
@@ -43,7 +43,7 @@ final class LargeRequests {
         }
     }
 
-    void give(int taken) {
+    public void give(int taken) {
         free.release(taken);
     }
 }

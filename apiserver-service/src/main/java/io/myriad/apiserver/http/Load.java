@@ -8,7 +8,7 @@ package io.myriad.apiserver.http;
  * @param lagMillis how long an event loop takes to turn to a connection
  * @param heapPercent what garbage collections leave in the heap, as a part of it
  */
-record Load(int buffersPercent, long queueMillis, long lagMillis, int heapPercent) {
+public record Load(int buffersPercent, long queueMillis, long lagMillis, int heapPercent) {
     static final Load NONE = new Load(0, 0, 0, 0);
 
     /** Whether any of the figures is above that of a threshold. */

@@ -27,7 +27,7 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.metrics.MetricsText;
 
 /** Request metrics with the names and labels of kube-apiserver, so that its dashboards and alerts work unchanged. */
-final class MeterRequestMetrics implements RequestMetrics {
+public final class MeterRequestMetrics implements RequestMetrics {
     /** The bounds of upstream's request duration histogram, in milliseconds. */
     private static final Duration[] DURATIONS = millis(5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000,
             3000, 4000, 5000, 6000, 8000, 10000, 15000, 20000, 30000, 45000, 60000);
@@ -69,7 +69,7 @@ final class MeterRequestMetrics implements RequestMetrics {
     /** Requested APIs that will be removed, each with its group and resource. */
     private final Map<Tags, String> deprecated = new ConcurrentHashMap<>();
 
-    MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
+    public MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
         this.registry = registry;
         this.catalog = catalog;
         this.clock = clock;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * A streamed body over an HTTP/1.1 connection or an HTTP/2 stream, or the messages of a WebSocket; flushes go to the
  * connection, not to the stream.
  */
-final class NettyStream implements ResponseStream {
+public final class NettyStream implements ResponseStream {
     /** What pieces and the end become on the wire. */
-    enum Form {
+    public enum Form {
         /** Parts of an HTTP body. */
         BODY,
         /** A WebSocket's messages of text, one a piece. */
@@ -73,7 +73,7 @@ final class NettyStream implements ResponseStream {
     private @Nullable Runnable onWritable;
     private @Nullable Runnable onClosed;
 
-    NettyStream(ChannelHandlerContext context, Channel connection, Form form, Runnable ended) {
+    public NettyStream(ChannelHandlerContext context, Channel connection, Form form, Runnable ended) {
         this.context = context;
         this.connection = connection;
         this.form = form;
@@ -181,14 +181,14 @@ final class NettyStream implements ResponseStream {
     }
 
     /** The channel takes more again. On the event loop. */
-    void becameWritable() {
+    public void becameWritable() {
         if (onWritable != null) {
             onWritable.run();
         }
     }
 
     /** The client is gone. On the event loop. */
-    void lost() {
+    public void lost() {
         if (closed) {
             return;
         }

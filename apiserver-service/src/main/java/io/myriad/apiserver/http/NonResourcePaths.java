@@ -24,7 +24,7 @@ import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 
 /** Serves non-resource paths: discovery, version, health, metrics, and the index. */
-final class NonResourcePaths {
+public final class NonResourcePaths {
     private static final String AGGREGATED = "APIGroupDiscoveryList";
     private static final String AGGREGATED_TYPE = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
@@ -47,7 +47,7 @@ final class NonResourcePaths {
         boolean serve(HttpCall call);
     }
 
-    NonResourcePaths(DiscoveryDocuments discovery, ResourceCatalog catalog, HealthChecks health, ResultWriter results,
+    public NonResourcePaths(DiscoveryDocuments discovery, ResourceCatalog catalog, HealthChecks health, ResultWriter results,
             Schema schema, String serverAddress, ObjectNode version, Supplier<String> metrics,
             List<PathHandler> others, Supplier<Map<String, String>> flags) {
         this.discovery = discovery;

@@ -26,9 +26,9 @@ import io.myriad.apiserver.storage.StoredKind.Encoding;
  * Encodes stored objects for responses. Stored bytes are reused where possible: protobuf is sent as it is, and JSON
  * is transcoded from it without decoding the object. Thread-safe.
  */
-final class ObjectEncoder {
-    static final String META_GROUP = "meta.k8s.io";
-    static final String PARTIAL = "PartialObjectMetadata";
+public final class ObjectEncoder {
+    public static final String META_GROUP = "meta.k8s.io";
+    public static final String PARTIAL = "PartialObjectMetadata";
     private static final int METADATA_FIELD = 1;
 
     private final ObjectType partialType;
@@ -43,7 +43,7 @@ final class ObjectEncoder {
         this.metadata = FieldPath.of(type, "metadata");
     }
 
-    ObjectType partialType() {
+    public ObjectType partialType() {
         return partialType;
     }
 
@@ -53,7 +53,7 @@ final class ObjectEncoder {
      * @param typed whether {@code apiVersion} and {@code kind} are written; items of lists of built-in kinds have
      *     none
      */
-    void json(ServedResource resource, CachedObject object, boolean typed, ByteSink out) {
+    public void json(ServedResource resource, CachedObject object, boolean typed, ByteSink out) {
         boolean asStored = resource.form().servesStoredBytes();
         if (asStored && resource.form().encoding() == Encoding.PROTOBUF) {
             ProtobufToJson.transcode(object.bytes(), 0, object.bytes().length, resource.type(),
@@ -78,7 +78,7 @@ final class ObjectEncoder {
     }
 
     /** Writes an object's metadata alone as JSON. */
-    void partialJson(ServedResource resource, CachedObject object, String version, ByteSink out) {
+    public void partialJson(ServedResource resource, CachedObject object, String version, ByteSink out) {
         if (resource.form().encoding() == Encoding.PROTOBUF) {
             ProtobufToJson.transcode(object.bytes(), 0, object.bytes().length, partialType,
                     META_GROUP + "/" + version, PARTIAL, out);
@@ -97,7 +97,7 @@ final class ObjectEncoder {
     }
 
     /** The tree of an object's metadata alone. */
-    ObjectNode partial(ObjectNode object, String version) {
+    public ObjectNode partial(ObjectNode object, String version) {
         ObjectNode tree = tools.jackson.databind.node.JsonNodeFactory.instance.objectNode();
         tree.put("kind", PARTIAL).put("apiVersion", META_GROUP + "/" + version);
         JsonNode metadata = object.get("metadata");
@@ -108,14 +108,14 @@ final class ObjectEncoder {
     }
 
     /** The protobuf message of an object in the served version, without envelope. */
-    byte[] message(ServedResource resource, CachedObject object) {
+    public byte[] message(ServedResource resource, CachedObject object) {
         return resource.form().servesStoredBytes() && resource.form().encoding() == Encoding.PROTOBUF
                 ? object.bytes()
                 : ProtobufWriter.write(resource.form().decode(object), resource.type());
     }
 
     /** The protobuf message of an object's metadata alone. */
-    byte[] partialMessage(ServedResource resource, CachedObject object) {
+    public byte[] partialMessage(ServedResource resource, CachedObject object) {
         if (resource.form().encoding() != Encoding.PROTOBUF) {
             return ProtobufWriter.write(partial(resource.form().decode(object), "v1"), partialType);
         }
@@ -135,12 +135,12 @@ final class ObjectEncoder {
         return Envelope.wrap(kind.apiVersion(), kind.kind(), ProtobufWriter.write(object, type));
     }
 
-    static void write(JsonNode tree, ByteSink out) {
+    public static void write(JsonNode tree, ByteSink out) {
         byte[] json = JsonWriter.write(tree);
         out.write(json, 0, json.length);
     }
 
-    static void text(String text, ByteSink out) {
+    public static void text(String text, ByteSink out) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.write(bytes, 0, bytes.length);
     }

@@ -18,7 +18,7 @@ import io.myriad.apiserver.openapi.CombinedDocument;
 import io.myriad.apiserver.openapi.OpenApi;
 
 /** Serves the OpenAPI documents, cacheable by their hash. */
-final class OpenApiPaths implements NonResourcePaths.PathHandler {
+public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     private static final String V3 = "/openapi/v3";
     private static final String V2 = "/openapi/v2";
     private static final String JSON = "application/json";
@@ -37,7 +37,7 @@ final class OpenApiPaths implements NonResourcePaths.PathHandler {
      * @param extensions the APIs of other servers, whose documents stand in the index too
      * @param combined the document of all APIs
      */
-    OpenApiPaths(Supplier<ApiDocuments> documents, Supplier<Extensions> extensions, CombinedDocument combined,
+    public OpenApiPaths(Supplier<ApiDocuments> documents, Supplier<Extensions> extensions, CombinedDocument combined,
             InstantSource clock) {
         this.combined = combined;
         this.documents = documents;

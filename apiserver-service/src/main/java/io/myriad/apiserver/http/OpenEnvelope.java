@@ -10,7 +10,7 @@ import io.myriad.api.codec.ByteSink;
  * The envelope of protobuf messages of one kind, written around a message that is written in between: large ones are not
  * copied for it. Immutable.
  */
-final class OpenEnvelope {
+public final class OpenEnvelope {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
     private static final int TYPE_META_FIELD = 1;
     private static final int API_VERSION_FIELD = 1;
@@ -22,7 +22,7 @@ final class OpenEnvelope {
 
     private final byte[] head;
 
-    OpenEnvelope(GroupVersionKind kind) {
+    public OpenEnvelope(GroupVersionKind kind) {
         byte[] apiVersion = kind.apiVersion().getBytes(StandardCharsets.UTF_8);
         byte[] name = kind.kind().getBytes(StandardCharsets.UTF_8);
         ByteArraySink out = new ByteArraySink(64);
@@ -35,19 +35,19 @@ final class OpenEnvelope {
     }
 
     /** How long a message is with the envelope. */
-    long size(long messageLength) {
+    public long size(long messageLength) {
         return head.length + Protobuf.fieldSize(messageLength) + TAIL.length;
     }
 
     /** Writes what comes before a message of this length. */
-    void begin(long messageLength, ByteSink out) {
+    public void begin(long messageLength, ByteSink out) {
         out.write(head, 0, head.length);
         out.write(Protobuf.lengthDelimitedTag(RAW_FIELD));
         Protobuf.varint(messageLength, out);
     }
 
     /** Writes what comes behind the message. */
-    void end(ByteSink out) {
+    public void end(ByteSink out) {
         out.write(TAIL, 0, TAIL.length);
     }
 }

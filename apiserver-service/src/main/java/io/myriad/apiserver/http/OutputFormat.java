@@ -21,9 +21,9 @@ import io.myriad.api.codec.MediaType;
  * @param pretty whether JSON is indented
  * @param list whether metadata was asked for as that of a list
  */
-record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list) {
+public record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list) {
     /** Encodings that can be asked for. */
-    enum Encoding {
+    public enum Encoding {
         JSON("application/json"), YAML("application/yaml"), PROTOBUF("application/vnd.kubernetes.protobuf");
 
         private final String mediaType;
@@ -32,13 +32,13 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
             this.mediaType = mediaType;
         }
 
-        String mediaType() {
+        public String mediaType() {
             return mediaType;
         }
     }
 
     /** What is made of an object. */
-    enum View {
+    public enum View {
         /** The object itself. */
         PLAIN,
         /** Its metadata alone. */
@@ -47,7 +47,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
         TABLE
     }
 
-    static final OutputFormat JSON = new OutputFormat(Encoding.JSON, View.PLAIN, "v1", false);
+    public static final OutputFormat JSON = new OutputFormat(Encoding.JSON, View.PLAIN, "v1", false);
 
     private static final Set<Encoding> ALL = EnumSet.allOf(Encoding.class);
     private static final Set<Encoding> TEXT = EnumSet.of(Encoding.JSON, Encoding.YAML);
@@ -63,7 +63,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
      * @param views whether metadata and tables can be made
      * @throws StatusException 406 when nothing that is accepted can be made
      */
-    static OutputFormat negotiate(HttpCall call, boolean protobuf, boolean views) {
+    public static OutputFormat negotiate(HttpCall call, boolean protobuf, boolean views) {
         Set<Encoding> encodings = protobuf ? ALL : TEXT;
         OutputFormat format = find(call, encodings, views);
         if (format != null) {
@@ -77,7 +77,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
     }
 
     /** Picks the form for a custom resource, of which only the metadata has a protobuf form. */
-    static OutputFormat negotiateCustom(HttpCall call) {
+    public static OutputFormat negotiateCustom(HttpCall call) {
         if (call.header("Accept").isEmpty()) {
             return negotiate(call, false, true);
         }
@@ -168,7 +168,7 @@ record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pr
         return agent.startsWith("curl") || agent.startsWith("Wget") || agent.startsWith("Mozilla/5.0");
     }
 
-    static StatusException notAcceptable(boolean protobuf) {
+    public static StatusException notAcceptable(boolean protobuf) {
         return new StatusException(StatusTree.general(StatusReason.NOT_ACCEPTABLE, acceptedTypes(protobuf)));
     }
 

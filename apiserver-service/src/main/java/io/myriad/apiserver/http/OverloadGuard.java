@@ -16,7 +16,7 @@ import io.myriad.apiserver.isolation.Isolated;
  * Measures the load of the server, and keeps it from falling: above one threshold requests are refused, above a higher
  * one connections are closed too, some each time. Thread-safe.
  */
-final class OverloadGuard implements AutoCloseable {
+public final class OverloadGuard implements AutoCloseable {
     /** From here on requests get status 429. */
     static final Load REFUSING = new Load(60, 2_000, 1_000, 92);
     /** From here on connections are closed, and no new ones accepted. */
@@ -37,7 +37,7 @@ final class OverloadGuard implements AutoCloseable {
      * @param heapPercent see {@link Load}
      * @param closing told each time whether there is too much load for the connections that there are
      */
-    void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops, IntSupplier heapPercent,
+    public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops, IntSupplier heapPercent,
             Consumer<Boolean> closing) {
         timer.scheduleWithFixedDelay(() -> Isolated.run(log, "measure the load", () -> {
             queue.probe();
@@ -60,7 +60,7 @@ final class OverloadGuard implements AutoCloseable {
         }
     }
 
-    Load load() {
+    public Load load() {
         return load;
     }
 

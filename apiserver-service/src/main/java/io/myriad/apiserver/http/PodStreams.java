@@ -27,7 +27,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
  * {@code portforward}. Kubelets speak the same streaming protocols as kubectl, except {@linkplain SpdyTranslation older
  * ones}.
  */
-final class PodStreams {
+public final class PodStreams {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final int MAX_REFUSAL_BYTES = 64 << 10;
     /** The fields of PodExecOptions, and the kubelet's query parameters for them. */
@@ -38,13 +38,13 @@ final class PodStreams {
     private final ReverseProxy proxy;
     private final Kubelets kubelets;
 
-    PodStreams(ObjectLookup lookup, ReverseProxy proxy, Kubelets kubelets) {
+    public PodStreams(ObjectLookup lookup, ReverseProxy proxy, Kubelets kubelets) {
         this.lookup = lookup;
         this.proxy = proxy;
         this.kubelets = kubelets;
     }
 
-    void log(HttpCall call, RequestInfo info) {
+    public void log(HttpCall call, RequestInfo info) {
         PodLogs.check(call.query(), info.name());
         ObjectNode pod = pod(info);
         String container = container(call, pod, info.name());
@@ -79,7 +79,7 @@ final class PodStreams {
     }
 
     /** @param options what the client asks for, as an object like PodExecOptions */
-    void connect(HttpCall call, RequestInfo info, ObjectNode options) {
+    public void connect(HttpCall call, RequestInfo info, ObjectNode options) {
         ObjectNode pod = pod(info);
         RequestTarget target = info.subresource().equals("portforward")
                 ? ports(RequestTarget.of("portForward", info.namespace(), info.name()), options)

@@ -3,17 +3,17 @@ package io.myriad.apiserver.http;
 import io.myriad.api.codec.ByteSink;
 
 /** The few protobuf primitives that framing needs. */
-final class Protobuf {
+public final class Protobuf {
     private static final int LENGTH_DELIMITED = 2;
 
     private Protobuf() {}
 
     /** The tag of a length-delimited field with a number below 16. */
-    static int lengthDelimitedTag(int field) {
+    public static int lengthDelimitedTag(int field) {
         return field << 3 | LENGTH_DELIMITED;
     }
 
-    static void varint(long value, ByteSink out) {
+    public static void varint(long value, ByteSink out) {
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             out.write((int) (rest & 0x7f | 0x80));
@@ -23,7 +23,7 @@ final class Protobuf {
     }
 
     /** Writes a length-delimited field with a number below 16. */
-    static void field(int number, byte[] value, ByteSink out) {
+    public static void field(int number, byte[] value, ByteSink out) {
         out.write(lengthDelimitedTag(number));
         varint(value.length, out);
         out.write(value, 0, value.length);
@@ -35,7 +35,7 @@ final class Protobuf {
     }
 
     /** How many bytes a length-delimited field with a number below 16 takes. */
-    static long fieldSize(long length) {
+    public static long fieldSize(long length) {
         return 1 + varintSize(length) + length;
     }
 }

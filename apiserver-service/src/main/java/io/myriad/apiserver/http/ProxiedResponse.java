@@ -18,7 +18,7 @@ import io.myriad.apiserver.proxy.HopByHopHeaders;
 import io.myriad.apiserver.proxy.ProxiedLinks;
 
 /** Sends the response of a backend to the client as it arrives. */
-final class ProxiedResponse {
+public final class ProxiedResponse {
     /** With these, a backend would open the API server's origin to the scripts of other sites. */
     private static final List<String> CORS = List.of("Access-Control-Allow-Credentials", "Access-Control-Allow-Headers",
             "Access-Control-Allow-Methods", "Access-Control-Allow-Origin");
@@ -29,7 +29,7 @@ final class ProxiedResponse {
     private ProxiedResponse() {}
 
     /** Sends status, headers and body. */
-    static void send(BackendResponse response, Exchange exchange, HttpCall call) throws IOException {
+    public static void send(BackendResponse response, Exchange exchange, HttpCall call) throws IOException {
         send(response.status(), HopByHopHeaders.without(response.headers()), response.body(), response.contentLength(),
                 exchange, call);
     }

@@ -14,7 +14,7 @@ import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
 /** Serves the subresource {@code proxy} of nodes, pods and Services. */
-final class ProxyEndpoint {
+public final class ProxyEndpoint {
     /** {@code /api/v1/nodes/NAME/proxy} */
     private static final int NODE_SEGMENTS = 5;
     /** {@code /api/v1/namespaces/NAMESPACE/pods/NAME/proxy} */
@@ -24,13 +24,13 @@ final class ProxyEndpoint {
     private final Kubelets kubelets;
     private final PodRoutes pods;
 
-    ProxyEndpoint(ReverseProxy proxy, Kubelets kubelets, PodRoutes pods) {
+    public ProxyEndpoint(ReverseProxy proxy, Kubelets kubelets, PodRoutes pods) {
         this.proxy = proxy;
         this.kubelets = kubelets;
         this.pods = pods;
     }
 
-    void serve(HttpCall call, RequestInfo info) {
+    public void serve(HttpCall call, RequestInfo info) {
         int segments = info.resource().equals("nodes") ? NODE_SEGMENTS : NAMESPACED_SEGMENTS;
         RequestTarget sent = RequestTarget.parse(call.target());
         String prefix = sent.prefix(segments);

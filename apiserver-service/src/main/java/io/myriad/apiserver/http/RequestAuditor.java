@@ -26,11 +26,11 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 
 /** Creates the audit record of a request, and decodes request and response bodies for it. */
-final class RequestAuditor {
+public final class RequestAuditor {
     private final AuditTrail trail;
     private final Schema schema;
 
-    RequestAuditor(AuditTrail trail, Schema schema) {
+    public RequestAuditor(AuditTrail trail, Schema schema) {
         this.trail = trail;
         this.schema = schema;
     }
@@ -41,7 +41,7 @@ final class RequestAuditor {
      * @param user who sent it, or null when nobody knows
      * @throws StatusException 500 when that cannot be recorded and has to be
      */
-    void begin(HttpCall call, RequestInfo info, @Nullable User user) {
+    public void begin(HttpCall call, RequestInfo info, @Nullable User user) {
         Authorizer.Attributes request = info.attributes(user == null ? User.ANONYMOUS : user);
         String id = String.valueOf(call.responseHeaders().get("Audit-Id"));
         List<String> addresses = SourceAddresses.of(call.header("X-Forwarded-For"), call.header("X-Real-Ip"),

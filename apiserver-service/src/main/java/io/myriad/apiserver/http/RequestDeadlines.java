@@ -15,7 +15,7 @@ import io.myriad.api.value.GoDuration;
  * Interrupts requests that exceed {@code --request-timeout}, or the shorter time that their client gives them. Requests are checked periodically, because a timer per
  * request would cost as much as a small request.
  */
-final class RequestDeadlines implements AutoCloseable {
+public final class RequestDeadlines implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 100;
 
     private final long patienceNanos;
@@ -23,13 +23,13 @@ final class RequestDeadlines implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("request-deadlines").factory());
 
-    RequestDeadlines(Duration patience) {
+    public RequestDeadlines(Duration patience) {
         this.patienceNanos = patience.toNanos();
         timer.scheduleWithFixedDelay(this::interruptLate, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** A request on its thread, until it is {@link #close closed}. */
-    final class Running implements AutoCloseable {
+    public final class Running implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final long startNanos = System.nanoTime();
         private final long limitNanos;
@@ -41,7 +41,7 @@ final class RequestDeadlines implements AutoCloseable {
         }
 
         /** Whether its time was up before it was closed. */
-        synchronized boolean isLate() { return late; }
+        public synchronized boolean isLate() { return late; }
 
         private synchronized void interruptIfLate(long nowNanos) {
             if (!over && !late && nowNanos - startNanos > limitNanos) {
@@ -68,7 +68,7 @@ final class RequestDeadlines implements AutoCloseable {
      * @param wanted what its client asks for as {@code timeout}, such as {@code 5s}, or empty
      * @throws StatusException 400 if that is no duration
      */
-    Running begin(String wanted) {
+    public Running begin(String wanted) {
         long limitNanos = patienceNanos;
         if (!wanted.isEmpty()) {
             try {

@@ -29,20 +29,20 @@ import io.myriad.apiserver.authorization.Authorizer;
  * @param watchPath whether the path asks for a watch ({@code /api/v1/watch/pods})
  * @param fieldSelector the field selector of a list, watch or deletecollection as sent, or empty
  */
-record RequestInfo(boolean isResource, String path, String verb, String prefix, String group, String version,
+public record RequestInfo(boolean isResource, String path, String verb, String prefix, String group, String version,
         String namespace, String resource, String subresource, String name, String rest, boolean watchPath,
         String fieldSelector) {
 
     /** Subresources of a namespace; anything else below it is a resource inside. */
     /** The paths of the health endpoints; each has a subpath for every check. */
-    static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
+    public static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
 
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
 
     private static final Set<String> LONG_RUNNING = Set.of("attach", "exec", "log", "portforward", "proxy");
 
     /** Reads a request. */
-    static RequestInfo of(String method, String path, QueryParameters query) {
+    public static RequestInfo of(String method, String path, QueryParameters query) {
         List<String> parts = parts(path);
         String prefix = parts.isEmpty() ? "" : parts.getFirst();
         boolean core = prefix.equals("api");
@@ -81,18 +81,18 @@ record RequestInfo(boolean isResource, String path, String verb, String prefix, 
     }
 
     /** Whether the request goes on as long as the client likes: watches, and what reaches into containers. */
-    boolean isLongRunning() {
+    public boolean isLongRunning() {
         return verb.equals("watch") || LONG_RUNNING.contains(subresource);
     }
 
     /** Whether {@link #name} stood in the path; a name may also come from a field selector. */
-    boolean named() {
+    public boolean named() {
         return !verb.equals("list") && !verb.equals("deletecollection") && !(verb.equals("watch") && !watchPath)
                 && !name.isEmpty();
     }
 
     /** How much it is about, as metrics say it: an object, those of a namespace, or all. */
-    String scope() {
+    public String scope() {
         if (verb.equals("create") || named()) {
             return "resource";
         }
@@ -100,14 +100,14 @@ record RequestInfo(boolean isResource, String path, String verb, String prefix, 
     }
 
     /** What authorizers are asked. A Namespace counts as inside itself: rights in it cover the object. */
-    Authorizer.Attributes attributes(User user) {
+    public Authorizer.Attributes attributes(User user) {
         boolean isNamespace = resource.equals("namespaces") && namespace.isEmpty() && named();
         return new Authorizer.Attributes(user, verb, isNamespace ? name : namespace, group, version, resource,
                 subresource, name, isResource ? "" : path, fieldSelector);
     }
 
     /** Whether a node, a pod or a service answers; these get every method. */
-    boolean isProxied() {
+    public boolean isProxied() {
         return subresource.equals("proxy");
     }
 
@@ -150,7 +150,7 @@ record RequestInfo(boolean isResource, String path, String verb, String prefix, 
     }
 
     /** Whether a request's body goes to a backend as it arrives, instead of being read into memory first. */
-    static boolean streamsBody(HttpRequest request) {
+    public static boolean streamsBody(HttpRequest request) {
         String target = request.uri();
         if (!target.startsWith("/api/v1/") || !target.contains("/proxy") || request.headers().contains("Upgrade")) {
             return false;

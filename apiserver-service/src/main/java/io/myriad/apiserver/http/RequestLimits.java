@@ -16,7 +16,7 @@ import io.myriad.apiserver.flowcontrol.FlowControl;
  * <p>A request that waits is a parked virtual thread with its body. The queues of its priority level limit how many there
  * are, and a budget what their bodies take.
  */
-final class RequestLimits {
+public final class RequestLimits {
     /** How many objects a client gets for one seat. */
     private static final int OBJECTS_PER_SEAT = 100;
     private static final int MOST_SEATS = 10;
@@ -33,7 +33,7 @@ final class RequestLimits {
      * @param patience how long a request waits at most
      * @param overload says when the server has too much to do for any request
      */
-    RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
+    public RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
             Duration patience, OverloadGuard overload) {
         this.control = control;
         this.objects = objects;
@@ -43,7 +43,7 @@ final class RequestLimits {
     }
 
     /** Gives the call its seats. Answers it and returns false if there are none. May wait. */
-    boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request) {
+    public boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request) {
         if (info.isLongRunning() && !info.verb().equals("watch")) {
             return true;
         }

@@ -3,7 +3,7 @@ package io.myriad.apiserver.http;
 import java.security.cert.X509Certificate;
 
 /** Counts requests. */
-interface RequestMetrics {
+public interface RequestMetrics {
     /** A request begins; the result is called when its handler has returned. */
     Runnable started(HttpCall call, RequestInfo info);
 

@@ -25,7 +25,7 @@ import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.WatchCursor;
 
 /** Serves stored resources: translates requests into operations of the registry, and their results into responses. */
-final class ResourceEndpoint {
+public final class ResourceEndpoint {
     private static final GroupVersionKind DELETE_OPTIONS = new GroupVersionKind("", "v1", "DeleteOptions");
 
     private final Registry registry;
@@ -37,7 +37,7 @@ final class ResourceEndpoint {
     private final long minWatchMillis;
     private final RandomGenerator random;
 
-    ResourceEndpoint(Registry registry, ResultWriter results, Schema schema, WatchRegister watches,
+    public ResourceEndpoint(Registry registry, ResultWriter results, Schema schema, WatchRegister watches,
             WatchMetrics metrics, long minWatchMillis, RandomGenerator random) {
         this.registry = registry;
         this.results = results;
@@ -72,7 +72,7 @@ final class ResourceEndpoint {
         return status ? Strategy.Target.STATUS : Strategy.Target.MAIN;
     }
 
-    static StatusException methodNotAllowed() {
+    public static StatusException methodNotAllowed() {
         return new StatusException(StatusTree.general(StatusReason.METHOD_NOT_ALLOWED,
                 "the server does not allow this method on the requested resource"));
     }

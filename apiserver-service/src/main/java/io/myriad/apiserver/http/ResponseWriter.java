@@ -6,7 +6,7 @@ import java.net.SocketAddress;
 import io.netty.handler.codec.http.HttpHeaders;
 
 /** Sends the response of a request to a remote or in-process client. Thread-safe. */
-interface ResponseWriter {
+public interface ResponseWriter {
     SocketAddress remoteAddress();
 
     /** Runs the request's handler. A whole answer that it gives may be delivered after it. */

@@ -23,14 +23,14 @@ import io.myriad.apiserver.table.Columns;
 import io.myriad.apiserver.table.PrinterColumns;
 
 /** Writes the result of an operation in the negotiated format. */
-final class ResultWriter {
+public final class ResultWriter {
     private final ObjectEncoder encoder;
     private final ListWriter lists;
     private final PrinterColumns columns;
     private final TableWriter tables;
     private final ObjectType statusType;
 
-    ResultWriter(Schema schema, PrinterColumns columns) {
+    public ResultWriter(Schema schema, PrinterColumns columns) {
         this.encoder = new ObjectEncoder(schema);
         this.columns = columns;
         this.tables = new TableWriter(encoder, columns);
@@ -42,20 +42,20 @@ final class ResultWriter {
         this.statusType = status;
     }
 
-    ObjectEncoder encoder() {
+    public ObjectEncoder encoder() {
         return encoder;
     }
 
-    TableWriter tables() {
+    public TableWriter tables() {
         return tables;
     }
 
-    ObjectType statusType() {
+    public ObjectType statusType() {
         return statusType;
     }
 
     /** A bookmark as the kind's other objects look: with the fields that JSON always shows. */
-    ObjectNode bookmark(ServedResource resource, ObjectNode bookmark, OutputFormat format) {
+    public ObjectNode bookmark(ServedResource resource, ObjectNode bookmark, OutputFormat format) {
         if (format.view() == OutputFormat.View.METADATA) {
             return bookmark;
         }
@@ -68,7 +68,7 @@ final class ResultWriter {
         return tree;
     }
 
-    void write(HttpCall call, Result result, OutputFormat format) {
+    public void write(HttpCall call, Result result, OutputFormat format) {
         if (!(result instanceof Result.Success)) {
             format.requireFit(result instanceof Result.Listing);
         }
@@ -85,7 +85,7 @@ final class ResultWriter {
     }
 
     /** Answers with a failure. */
-    void writeFailure(HttpCall call, Status status) {
+    public void writeFailure(HttpCall call, Status status) {
         Status.Details details = status.details();
         if (details != null && details.retryAfterSeconds() > 0) {
             call.responseHeaders().setInt("Retry-After", details.retryAfterSeconds());
@@ -99,7 +99,7 @@ final class ResultWriter {
     }
 
     /** Answers with a tree of a type that has a protobuf form. */
-    void respond(HttpCall call, int code, GroupVersionKind kind, ObjectType type, ObjectNode tree,
+    public void respond(HttpCall call, int code, GroupVersionKind kind, ObjectType type, ObjectNode tree,
             OutputFormat format) {
         byte[] body = format.encoding() == OutputFormat.Encoding.PROTOBUF
                 ? ObjectEncoder.envelope(kind, type, tree)
@@ -107,7 +107,7 @@ final class ResultWriter {
         WholeBody.respond(call, code, body, format);
     }
 
-    static byte[] json(JsonNode tree) {
+    public static byte[] json(JsonNode tree) {
         byte[] json = JsonWriter.write(tree);
         byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';
@@ -185,13 +185,13 @@ final class ResultWriter {
     }
 
     /** The metadata of a table of one object. */
-    static ObjectNode version(CachedObject object) {
+    public static ObjectNode version(CachedObject object) {
         return JsonNodeFactory.instance.objectNode().put("resourceVersion",
                 Long.toString(object.resourceVersion()));
     }
 
     /** Answers with a table of objects of a built-in kind that are stored nowhere. */
-    void respondTable(HttpCall call, GroupVersionKind kind, List<ObjectNode> objects, OutputFormat format) {
+    public void respondTable(HttpCall call, GroupVersionKind kind, List<ObjectNode> objects, OutputFormat format) {
         respondTable(call, 200, columns.of(kind), objects, JsonNodeFactory.instance.objectNode(), format);
     }
 
@@ -204,12 +204,12 @@ final class ResultWriter {
     }
 
     /** What of their objects the rows of a table include. */
-    static String included(HttpCall call) {
+    public static String included(HttpCall call) {
         return call.query().text("includeObject");
     }
 
     /** Refuses a value of {@code includeObject} that is none. */
-    static void checkTableOptions(HttpCall call, OutputFormat format) {
+    public static void checkTableOptions(HttpCall call, OutputFormat format) {
         String include = included(call);
         if (format.view() == OutputFormat.View.TABLE
                 && !List.of("", "None", "Metadata", "Object").contains(include)) {

@@ -25,19 +25,19 @@ import io.myriad.apiserver.proxy.Route;
  * Forwards calls to kubelets, pods, Services and extension servers, including those that switch protocols. The calls
  * have no credentials any more: {@link CredentialHeaders} removed them. Methods block until the response has ended.
  */
-final class ReverseProxy {
+public final class ReverseProxy {
     /** How long a backend may take to read what a client sent before it left a tunnel. */
     private static final Duration TUNNEL_LINGER = Duration.ofSeconds(5);
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     /** Sends a backend's response to the client. */
-    interface Responder {
+    public interface Responder {
         void respond(BackendResponse response, Exchange exchange) throws IOException;
     }
 
     private final BackendClient client;
 
-    ReverseProxy(BackendClient client) {
+    public ReverseProxy(BackendClient client) {
         this.client = client;
     }
 
@@ -53,7 +53,7 @@ final class ReverseProxy {
      * @param responder handles the response, unless the call is an upgrade
      * @param failed gets the reason when the backend fails before the client's response has begun
      */
-    void forward(HttpCall call, Route route, Responder responder, Consumer<String> failed) {
+    public void forward(HttpCall call, Route route, Responder responder, Consumer<String> failed) {
         HttpHeaders headers = forwarded(call);
         BackendRequest request = new BackendRequest(call.method(), route.target(), headers);
         if (isUpgrade(call)) {

@@ -13,11 +13,11 @@ import io.myriad.apiserver.review.Reviews;
  * admission is skipped: a webhook or policy that rejected reviews would block every component that needs them,
  * including webhooks.
  */
-final class ReviewEndpoint implements VirtualEndpoint {
+public final class ReviewEndpoint implements VirtualEndpoint {
     private final Reviews reviews;
     private final ResultWriter results;
 
-    ReviewEndpoint(Reviews reviews, ResultWriter results) {
+    public ReviewEndpoint(Reviews reviews, ResultWriter results) {
         this.reviews = reviews;
         this.results = results;
     }

@@ -14,7 +14,7 @@ import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 
 /** Finds the endpoint that serves a request. */
-final class Router {
+public final class Router {
     private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
     /** The subresource whose paths go on: what follows is for the object behind it. */
     private static final String PROXY = "proxy";
@@ -26,7 +26,7 @@ final class Router {
     private final NonResourcePaths paths;
     private final ExtensionEndpoint extensions;
 
-    Router(ResourceCatalog catalog, ResourceEndpoint resources, SubresourceEndpoint subresources,
+    public Router(ResourceCatalog catalog, ResourceEndpoint resources, SubresourceEndpoint subresources,
             VirtualEndpoint virtual, NonResourcePaths paths, ExtensionEndpoint extensions) {
         this.catalog = catalog;
         this.resources = resources;
@@ -36,7 +36,7 @@ final class Router {
         this.extensions = extensions;
     }
 
-    void route(HttpCall call, RequestInfo info, User user) {
+    public void route(HttpCall call, RequestInfo info, User user) {
         if (!info.isResource()) {
             if (!extensions.serve(call, info, user)) {
                 paths.serve(call, info);

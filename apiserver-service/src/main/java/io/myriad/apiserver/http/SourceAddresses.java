@@ -10,14 +10,14 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /** The IP addresses that a request came from, for audit events and for backends. */
-final class SourceAddresses {
+public final class SourceAddresses {
     private SourceAddresses() {}
 
     /**
      * The addresses that proxies name, and last the peer of the connection, as in kube-apiserver. Anyone can set these
      * headers, so text that is no IP address is left out.
      */
-    static List<String> of(String forwardedFor, String realIp, SocketAddress peer) {
+    public static List<String> of(String forwardedFor, String realIp, SocketAddress peer) {
         List<String> addresses = new ArrayList<>();
         for (String forwarded : forwardedFor.split(",", -1)) {
             String address = parse(forwarded.strip());
@@ -47,7 +47,7 @@ final class SourceAddresses {
     }
 
     /** The canonical form of RFC 5952. */
-    static String format(InetAddress address) {
+    public static String format(InetAddress address) {
         return NetUtil.toAddressString(address);
     }
 }

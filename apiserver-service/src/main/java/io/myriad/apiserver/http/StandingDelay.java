@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
  * Measures how long tasks wait for an executor, by sending it one now and then. The least of the last few delays counts:
  * a pause delays some tasks and not the next, while under too much load each one waits. Thread-safe.
  */
-final class StandingDelay {
+public final class StandingDelay {
     private static final int SAMPLES = 5;
 
     private final Executor executor;
     private final LongSupplier nanoTime;
     private final RecentLeast nanos = new RecentLeast(SAMPLES);
 
-    StandingDelay(Executor executor, LongSupplier nanoTime) {
+    public StandingDelay(Executor executor, LongSupplier nanoTime) {
         this.executor = executor;
         this.nanoTime = nanoTime;
     }

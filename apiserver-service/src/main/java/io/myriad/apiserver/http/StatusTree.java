@@ -11,14 +11,14 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 
 /** The {@code Status} object of an answer. */
-final class StatusTree {
-    static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Status");
+public final class StatusTree {
+    public static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Status");
     static final Status.Details NO_DETAILS = new Status.Details("", "", "", "", java.util.List.of(), 0);
 
     private StatusTree() {}
 
     /** A failure. */
-    static ObjectNode failure(Status status) {
+    public static ObjectNode failure(Status status) {
         ObjectNode tree = head(status.continueToken());
         tree.put("status", "Failure");
         put(tree, "message", status.message());
@@ -29,7 +29,7 @@ final class StatusTree {
     }
 
     /** A success; {@code code} is 0 where upstream says none. */
-    static ObjectNode success(Status.@Nullable Details details, int code) {
+    public static ObjectNode success(Status.@Nullable Details details, int code) {
         ObjectNode tree = head("");
         tree.put("status", "Success");
         putDetails(tree, details);
@@ -40,7 +40,7 @@ final class StatusTree {
     }
 
     /** A failure of a request as a whole, with the empty details that upstream gives it. */
-    static Status general(StatusReason reason, String message) {
+    public static Status general(StatusReason reason, String message) {
         return new Status(reason.code(), reason, message, NO_DETAILS);
     }
 
@@ -81,7 +81,7 @@ final class StatusTree {
     }
 
     /** The error for a path that is not served. */
-    static StatusException notFound() {
+    public static StatusException notFound() {
         return new StatusException(
                 general(StatusReason.NOT_FOUND, "the server could not find the requested resource"));
     }

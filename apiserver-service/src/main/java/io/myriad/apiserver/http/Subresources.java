@@ -35,7 +35,7 @@ import io.myriad.apiserver.review.TokenRequests;
 import io.myriad.apiserver.storage.CachedObject;
 
 /** Serves subresources other than {@code status}: scale, binding, eviction, token, log and others. */
-final class Subresources implements SubresourceEndpoint {
+public final class Subresources implements SubresourceEndpoint {
     private static final GroupVersionResource BUDGETS = new GroupVersionResource("policy", "v1",
             "poddisruptionbudgets");
     /** Evictions may come in the version from before it was stable. */
@@ -52,7 +52,7 @@ final class Subresources implements SubresourceEndpoint {
     private final ProxyEndpoint proxies;
     private final Map<GroupVersionResource, ScaleResource> scales = new ConcurrentHashMap<>();
 
-    Subresources(Schema schema, ResourceCatalog catalog, Registry registry, @Nullable TokenRequests tokens,
+    public Subresources(Schema schema, ResourceCatalog catalog, Registry registry, @Nullable TokenRequests tokens,
             Authorizer authorizer, ResultWriter results, PodStreams streams,
             ProxyEndpoint proxies) {
         this.schema = schema;

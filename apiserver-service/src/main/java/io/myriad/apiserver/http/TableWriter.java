@@ -22,7 +22,7 @@ import io.myriad.apiserver.table.RowCondition;
  * Writes tables as JSON. Each row is written as soon as it is made: its cells are read from the stored object in place,
  * and what it includes of the object is transcoded from there. Thread-safe.
  */
-final class TableWriter {
+public final class TableWriter {
     private final ObjectEncoder encoder;
     private final PrinterColumns columns;
 
@@ -37,7 +37,7 @@ final class TableWriter {
      * @param included the value of the parameter {@code includeObject}
      * @param withColumns whether the columns are described; a watch does that once
      */
-    void write(ServedResource resource, List<CachedObject> objects, ObjectNode metadata, String version,
+    public void write(ServedResource resource, List<CachedObject> objects, ObjectNode metadata, String version,
             String included, boolean withColumns, ByteSink out) {
         Columns<?> printed = columns.of(resource);
         head(withColumns ? printed : null, metadata, version, out);

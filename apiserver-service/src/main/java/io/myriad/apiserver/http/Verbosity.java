@@ -4,18 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The log verbosity for requests, shown at {@code /debug/flags} and changed by a PUT to {@code /debug/flags/v}. */
-final class Verbosity implements NonResourcePaths.PathHandler {
+public final class Verbosity implements NonResourcePaths.PathHandler {
     private static final String INDEX = "/debug/flags";
     private static final String FLAG = "/debug/flags/v";
     private static final int MAX_DIGITS = 2;
 
     private volatile int level;
 
-    Verbosity(int level) {
+    public Verbosity(int level) {
         this.level = level;
     }
 
-    int level() {
+    public int level() {
         return level;
     }
 

@@ -12,7 +12,7 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.review.Reviews;
 
 /** Serves resources without storage: reviews, bindings at their legacy path, component statuses. */
-final class VirtualResources implements VirtualEndpoint {
+public final class VirtualResources implements VirtualEndpoint {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
 
     private final Supplier<ResourceCatalog.State> catalog;
@@ -20,7 +20,7 @@ final class VirtualResources implements VirtualEndpoint {
     private final Subresources subresources;
     private final ComponentStatuses components;
 
-    VirtualResources(Supplier<ResourceCatalog.State> catalog, ReviewEndpoint reviews, Subresources subresources,
+    public VirtualResources(Supplier<ResourceCatalog.State> catalog, ReviewEndpoint reviews, Subresources subresources,
             ComponentStatuses components) {
         this.catalog = catalog;
         this.reviews = reviews;

@@ -13,7 +13,7 @@ import io.myriad.apiserver.admission.WarningRecorder;
  * Collects the warnings of a request for its response headers, and annotations for its audit event. Used by one
  * thread.
  */
-final class Warnings implements WarningRecorder {
+public final class Warnings implements WarningRecorder {
     /** The total that clients are sure to take; beyond it warnings are shortened, then left out. */
     private static final int MAX_TOTAL_CHARACTERS = 4 << 10;
     private static final int MAX_SHORTENED_CHARACTERS = 256;
@@ -39,7 +39,7 @@ final class Warnings implements WarningRecorder {
     }
 
     /** How long webhooks took. */
-    long waitedNanos() {
+    public long waitedNanos() {
         return waitedNanos;
     }
 

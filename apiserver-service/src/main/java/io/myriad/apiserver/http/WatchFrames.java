@@ -21,7 +21,7 @@ import io.myriad.apiserver.storage.WatchCursor.EventType;
 /**
  * Encodes the events of one watch as lines of JSON or length-prefixed protobuf messages. Confined to one event loop.
  */
-final class WatchFrames {
+public final class WatchFrames {
     private static final String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
     private static final int TYPE_FIELD = 1;
     private static final int OBJECT_FIELD = 2;
@@ -40,7 +40,7 @@ final class WatchFrames {
     private final long startNanos;
     private boolean columnsSent;
 
-    WatchFrames(ServedResource resource, OutputFormat format, ResultWriter results, HttpCall call, boolean delimited,
+    public WatchFrames(ServedResource resource, OutputFormat format, ResultWriter results, HttpCall call, boolean delimited,
             WatchMetrics.Counted counted) {
         this.resource = resource;
         this.format = format;
@@ -58,7 +58,7 @@ final class WatchFrames {
     }
 
     /** Appends the frame of an event. */
-    void append(Event event, ByteArraySink out) {
+    public void append(Event event, ByteArraySink out) {
         int before = out.size();
         CachedObject object = event.object();
         // Tables tell ages, and a webhook's conversion is waited for on another thread.

@@ -18,7 +18,7 @@ import io.myriad.metrics.LogMarkers;
  * one task and then flushes each connection once, so that an event for a thousand watches costs one task per loop and
  * one flush per connection.
  */
-final class WatchLoops {
+public final class WatchLoops {
     /** Something that writes when its turn comes. */
     interface Turn {
         /**

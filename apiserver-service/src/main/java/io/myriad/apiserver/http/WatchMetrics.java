@@ -17,7 +17,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.registry.ResourceCatalog;
 
 /** Counts watches and what they send, with the names, labels and buckets of kube-apiserver. Thread-safe. */
-final class WatchMetrics {
+public final class WatchMetrics {
     /** From 1 KiB, twice as much each time. */
     private static final double[] SIZES = IntStream.range(0, 8).mapToDouble(i -> 1024 << i).toArray();
     private static final Duration[] INITIAL = DoubleStream.of(0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5,
@@ -34,13 +34,13 @@ final class WatchMetrics {
      * @param eventBytes the lengths of events
      * @param initial how long it takes to send the objects that exist to those who ask for them
      */
-    record Counted(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
+    public record Counted(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
 
     private final MeterRegistry registry;
     private final Map<Key, Counted> counted = new ConcurrentHashMap<>();
     private final Map<GroupVersionResource, DistributionSummary> eventBytes = new ConcurrentHashMap<>();
 
-    WatchMetrics(MeterRegistry registry, ResourceCatalog catalog) {
+    public WatchMetrics(MeterRegistry registry, ResourceCatalog catalog) {
         this.registry = registry;
         catalog.onDeletion(this::forget);
     }
@@ -51,7 +51,7 @@ final class WatchMetrics {
         eventBytes.keySet().removeIf(resource -> resource.groupResource().equals(groupResource));
     }
 
-    Counted of(GroupVersionResource resource, String scope) {
+    public Counted of(GroupVersionResource resource, String scope) {
         return counted.computeIfAbsent(new Key(resource, scope), this::register);
     }
 

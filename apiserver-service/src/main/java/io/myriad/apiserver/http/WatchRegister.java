@@ -12,7 +12,7 @@ public final class WatchRegister {
     private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
 
     /** Makes a watch that is in the register, and among those that are running, until it ends. */
-    WatchResponse add(AtomicInteger running, Function<Runnable, WatchResponse> make) {
+    public WatchResponse add(AtomicInteger running, Function<Runnable, WatchResponse> make) {
         AtomicReference<WatchResponse> self = new AtomicReference<>();
         WatchResponse response = make.apply(() -> {
             WatchResponse ended = self.get();
@@ -27,7 +27,7 @@ public final class WatchRegister {
     }
 
     /** Ends some watches, each with a bookmark from which its client can go on elsewhere, if it takes bookmarks. */
-    void finish(Predicate<WatchResponse> chosen) {
+    public void finish(Predicate<WatchResponse> chosen) {
         for (WatchResponse watch : watches) {
             if (chosen.test(watch)) {
                 watch.stream().loop().execute(watch::finish);

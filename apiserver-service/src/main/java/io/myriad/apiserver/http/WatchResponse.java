@@ -24,7 +24,7 @@ import io.myriad.apiserver.storage.WatchCursor.EventType;
  * Serves one watch: reads events from a cursor on the connection's event loop whenever there are any and the client
  * can take them. Has neither a thread nor a queue of its own; the cursor of a slow client simply falls behind.
  */
-final class WatchResponse implements WatchLoops.Turn {
+public final class WatchResponse implements WatchLoops.Turn {
     private static final Logger LOG = LoggerFactory.getLogger(WatchResponse.class);
     /** What one turn writes before other watches get theirs. */
     private static final int TURN_BYTES = 64 << 10;
@@ -66,7 +66,7 @@ final class WatchResponse implements WatchLoops.Turn {
      *            do it
      * @param seats given back when the watch waits for the first time
      */
-    WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream, WatchLoops loops,
+    public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream, WatchLoops loops,
             boolean bookmarks, boolean slowEvents, RandomGenerator random, Flow.@Nullable Seats seats,
             Runnable ended) {
         this.slowEvents = slowEvents;
@@ -81,12 +81,12 @@ final class WatchResponse implements WatchLoops.Turn {
     }
 
     /** Whether the client can go on elsewhere, and does so: {@code kubectl get --watch} takes no bookmarks, and ends. */
-    boolean takesBookmarks() {
+    public boolean takesBookmarks() {
         return bookmarks;
     }
 
     /** Begins to serve; the watch ends by itself after {@code timeoutMillis}. */
-    void start(long timeoutMillis) {
+    public void start(long timeoutMillis) {
         stream.onWritable(() -> loops.ask(this));
         stream.onClosed(this::close);
         stream.loop().execute(() -> {

@@ -29,7 +29,7 @@ import io.myriad.api.StatusReason;
  * any; of subprotocols the client may offer one, which it gets whatever its name is. Beside it the client may put its
  * token, as browsers' scripts can set no other header.
  */
-final class WebSocketHandshake {
+public final class WebSocketHandshake {
     private static final String TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
     private static final String PROTOCOL = "Sec-WebSocket-Protocol";
     private static final String VERSION = "13";
@@ -43,7 +43,7 @@ final class WebSocketHandshake {
     private WebSocketHandshake() {}
 
     /** Whether the client asks for a WebSocket. */
-    static boolean wanted(HttpCall call) {
+    public static boolean wanted(HttpCall call) {
         return call.header("Upgrade").equalsIgnoreCase("websocket") && call.headers().getAll("Connection").stream()
                 .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
     }
@@ -53,7 +53,7 @@ final class WebSocketHandshake {
      *
      * @throws StatusException Unauthorized, when it cannot be read or stands alone
      */
-    static @Nullable String token(HttpCall call) {
+    public static @Nullable String token(HttpCall call) {
         if (!wanted(call)) {
             return null;
         }
@@ -75,7 +75,7 @@ final class WebSocketHandshake {
     }
 
     /** Removes bearer tokens from the subprotocols, whether or not they were used. */
-    static void removeToken(HttpHeaders headers) {
+    public static void removeToken(HttpHeaders headers) {
         if (headers.contains(PROTOCOL)) {
             List<String> offered = offered(headers);
             if (offered.removeIf(WebSocketHandshake::isToken)) {
@@ -110,7 +110,7 @@ final class WebSocketHandshake {
      * @param text whether messages are text, else binary
      * @return what is written to it, a message a piece; null when the client's wish was refused, which has been answered
      */
-    static @Nullable ResponseStream open(HttpCall call, boolean text) {
+    public static @Nullable ResponseStream open(HttpCall call, boolean text) {
         if (!valid(call)) {
             return null;
         }
@@ -130,7 +130,7 @@ final class WebSocketHandshake {
      *
      * @return what the bytes are written to; null when the client's wish was refused, which has been answered
      */
-    static @Nullable ResponseStream openBytes(HttpCall call) {
+    public static @Nullable ResponseStream openBytes(HttpCall call) {
         if (!valid(call)) {
             return null;
         }
@@ -147,7 +147,7 @@ final class WebSocketHandshake {
     }
 
     /** The first subprotocol that the client offers and that fits, or null. */
-    static @Nullable String find(HttpCall call, Predicate<String> fits) {
+    public static @Nullable String find(HttpCall call, Predicate<String> fits) {
         return wanted(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
     }
 
@@ -158,7 +158,7 @@ final class WebSocketHandshake {
      * @param messages takes what the client sends; each write is a message
      * @return what the client gets, a message a piece; null when its wish was refused, which has been answered
      */
-    static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
+    public static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
         return valid(call) ? call.dialogue(accepted(call, List.of(protocol)), messages) : null;
     }
 

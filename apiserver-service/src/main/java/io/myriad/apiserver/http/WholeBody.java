@@ -5,11 +5,11 @@ import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.codec.YamlText;
 
 /** Responses with a buffered body: applies pretty-printing, YAML and compression as negotiated. */
-final class WholeBody {
+public final class WholeBody {
     private WholeBody() {}
 
     /** Answers with a body that is compact JSON, or protobuf, as {@code format} says; YAML is made of the JSON. */
-    static void respond(HttpCall call, int code, byte[] body, OutputFormat format) {
+    public static void respond(HttpCall call, int code, byte[] body, OutputFormat format) {
         byte[] formed = switch (format.encoding()) {
             case JSON -> format.pretty() ? PrettyJson.indent(body) : body;
             case YAML -> YamlText.write(JsonReader.read(body, null).object());
@@ -20,7 +20,7 @@ final class WholeBody {
     }
 
     /** Answers with a body as it is, compressed when it is large and the client likes that. */
-    static void send(HttpCall call, int code, byte[] body) {
+    public static void send(HttpCall call, int code, byte[] body) {
         if (body.length > Gzip.THRESHOLD_BYTES && Gzip.accepted(call)) {
             call.responseHeaders().set("Content-Encoding", "gzip").add("Vary", "Accept-Encoding");
             call.respond(code, Gzip.compress(body));

@@ -7,15 +7,15 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** Warnings for IPv6 addresses and ranges that are valid, but not written as tools write them. */
-final class AddressWarnings {
+public final class AddressWarnings {
     private AddressWarnings() {}
 
-    static List<String> ofAddress(String at, String text) {
+    public static List<String> ofAddress(String at, String text) {
         InetAddress address = Addresses.isV6(text) ? Addresses.parse(text) : null;
         return address == null ? List.of() : compare(at + ": IPv6 address ", text, Addresses.canonical(address));
     }
 
-    static List<String> ofRange(String at, String text) {
+    public static List<String> ofRange(String at, String text) {
         Addresses.Range range = Addresses.isV6(text) ? Addresses.parseRange(text) : null;
         return range == null
                 ? List.of()
@@ -30,7 +30,7 @@ final class AddressWarnings {
     }
 
     /** Of a list of addresses, or of objects that have one in {@code ip}. */
-    static List<String> ofAddresses(String at, JsonNode addresses) {
+    public static List<String> ofAddresses(String at, JsonNode addresses) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
             JsonNode address = addresses.get(i);
@@ -41,7 +41,7 @@ final class AddressWarnings {
         return texts;
     }
 
-    static List<String> ofRanges(String at, JsonNode ranges) {
+    public static List<String> ofRanges(String at, JsonNode ranges) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             texts.addAll(ofRange(at + "[" + i + "]", ranges.get(i).stringValue("")));

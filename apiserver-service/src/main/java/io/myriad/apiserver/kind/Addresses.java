@@ -11,7 +11,7 @@ import com.google.common.net.InetAddresses;
 import org.jspecify.annotations.Nullable;
 
 /** Validates IP addresses and CIDRs, without DNS lookups. */
-final class Addresses {
+public final class Addresses {
     private static final Pattern V4 = Pattern
             .compile("(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
     private static final Pattern V6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
@@ -19,8 +19,8 @@ final class Addresses {
     private static final String NOT_CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
     /** A range: its first address and how many leading bits all its addresses share. */
-    record Range(InetAddress base, int prefixLength) {
-        boolean contains(Range other) {
+    public record Range(InetAddress base, int prefixLength) {
+        public boolean contains(Range other) {
             int bits = base.getAddress().length * 8;
             if (other.base.getAddress().length * 8 != bits || other.prefixLength < prefixLength) {
                 return false;
@@ -41,7 +41,7 @@ final class Addresses {
     private Addresses() {}
 
     /** The address, or null when the text is none. */
-    static @Nullable InetAddress parse(String text) {
+    public static @Nullable InetAddress parse(String text) {
         if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
             return null;
         }
@@ -53,21 +53,21 @@ final class Addresses {
     }
 
     /** The one form that tools write: of IPv6, the lower-case, shortest one. */
-    static String canonical(InetAddress address) {
+    public static String canonical(InetAddress address) {
         return InetAddresses.toAddrString(address);
     }
 
-    static boolean isV6(String text) {
+    public static boolean isV6(String text) {
         return text.indexOf(':') >= 0;
     }
 
     /** {@code IPv4} or {@code IPv6}, for a valid address. */
-    static String family(String text) {
+    public static String family(String text) {
         return isV6(text) ? "IPv6" : "IPv4";
     }
 
     /** The range, or null when the text is none. */
-    static @Nullable Range parseRange(String text) {
+    public static @Nullable Range parseRange(String text) {
         int slash = text.indexOf('/');
         InetAddress base = slash < 0 ? null : parse(text.substring(0, slash));
         if (base == null || !text.substring(slash + 1).matches("0|[1-9]\\d{0,2}")) {
@@ -78,34 +78,34 @@ final class Addresses {
     }
 
     /** An address, when there is any text. */
-    static Check ip(Check check) {
+    public static Check ip(Check check) {
         return check.named(Addresses::problems);
     }
 
     /** Why a text is no address; nothing for one. */
-    static List<String> problems(String text) {
+    public static List<String> problems(String text) {
         return parse(text) == null ? List.of(NOT_IP) : List.of();
     }
 
     /** As {@link #problems}, for a field whose IP family matters. */
-    static List<String> unmappedProblems(String text) {
+    public static List<String> unmappedProblems(String text) {
         return isV6(text) && parse(text) instanceof Inet4Address
                 ? List.of("must not be an IPv4-mapped IPv6 address")
                 : problems(text);
     }
 
     /** A range, when there is any text. */
-    static Check cidr(Check check) {
+    public static Check cidr(Check check) {
         return check.named(Addresses::rangeProblems);
     }
 
     /** Why a text is no range; nothing for one. */
-    static List<String> rangeProblems(String text) {
+    public static List<String> rangeProblems(String text) {
         return parseRange(text) == null ? List.of(NOT_CIDR) : List.of();
     }
 
     /** Why a text is no subnet; nothing for one. */
-    static List<String> subnetProblems(String text) {
+    public static List<String> subnetProblems(String text) {
         Range range = parseRange(text);
         return range == null
                 ? List.of(NOT_CIDR)
@@ -113,13 +113,13 @@ final class Addresses {
     }
 
     /** Why a text is no subnet in the one form that tools write; nothing for one. */
-    static List<String> canonicalSubnetProblems(String text) {
+    public static List<String> canonicalSubnetProblems(String text) {
         List<String> problems = subnetProblems(text);
         return problems.isEmpty() ? interfaceProblems(text) : problems;
     }
 
     /** Why a text is no address of an interface, which comes with its range's length; nothing for one. */
-    static List<String> interfaceProblems(String text) {
+    public static List<String> interfaceProblems(String text) {
         Range range = parseRange(text);
         if (range == null) {
             return List.of("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
@@ -129,7 +129,7 @@ final class Addresses {
     }
 
     /** An address that can be reached from elsewhere: not unspecified, loopback, link-local or multicast. */
-    static void endpoint(Check check) {
+    public static void endpoint(Check check) {
         InetAddress address = parse(check.text());
         if (address == null) {
             check.invalid(NOT_IP);

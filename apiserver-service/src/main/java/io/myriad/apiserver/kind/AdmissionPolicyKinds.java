@@ -13,7 +13,7 @@ import io.myriad.cel.ExpressionResult;
 import io.myriad.cel.ExpressionScope;
 
 /** Admission policies and their bindings. */
-final class AdmissionPolicyKinds {
+public final class AdmissionPolicyKinds {
     private static final int ANNOTATIONS_LIMIT = 20;
     private static final int ANNOTATION_EXPRESSION_LIMIT = 5 * 1024;
     private static final Set<String> RESERVED = Set.of("true", "false", "null", "in", "as", "break", "const",
@@ -23,7 +23,7 @@ final class AdmissionPolicyKinds {
 
     private AdmissionPolicyKinds() {}
 
-    static Strategy policy(boolean mutating) {
+    public static Strategy policy(boolean mutating) {
         DeclaredStrategy strategy = mutating
                 ? DeclaredStrategy.plain()
                 : DeclaredStrategy.withStatus().statusKeepsMetadata();
@@ -204,7 +204,7 @@ final class AdmissionPolicyKinds {
         }
     }
 
-    static Strategy binding(boolean mutating) {
+    public static Strategy binding(boolean mutating) {
         return DeclaredStrategy.plain().generation().conditionalUpdates()
                 .defaults(binding -> matchDefaults(binding.path("spec").path("matchResources"))).rules(check -> {
                     Check spec = check.at("spec");

@@ -8,10 +8,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 
 /** The strategy of APIServices. */
-final class ApiServiceStrategy {
+public final class ApiServiceStrategy {
     private ApiServiceStrategy() {}
 
-    static Strategy create(InstantSource clock) {
+    public static Strategy create(InstantSource clock) {
         return DeclaredStrategy.withStatus().conditionalUpdates().defaults(object -> {
             if (object.path("spec").path("service") instanceof ObjectNode service) {
                 Defaults.number(service, "port", 443);

@@ -12,7 +12,7 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** Horizontal pod autoscalers, in both versions. */
-final class AutoscalerKind {
+public final class AutoscalerKind {
     private static final long STABILIZATION_LIMIT_SECONDS = 3600;
     private static final long PERIOD_LIMIT_SECONDS = 1800;
     /** Types of metrics, and where each keeps its source, in the order in which upstream looks at them. */
@@ -22,7 +22,7 @@ final class AutoscalerKind {
 
     private AutoscalerKind() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.withStatus().generation().defaults(AutoscalerKind::defaults)
                 .rules(check -> rules(check.at("spec"))).createRules(check -> apiVersion(check.at("spec")))
                 .updateRules((check, old) -> {

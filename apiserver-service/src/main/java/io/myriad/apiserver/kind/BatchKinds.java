@@ -12,14 +12,14 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.CronSchedule;
 
 /** The strategies of Jobs and CronJobs. */
-final class BatchKinds {
+public final class BatchKinds {
     private static final String CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
     private static final String JOB_NAME = "batch.kubernetes.io/job-name";
     private static final int CRON_NAME_LIMIT = 52;
 
     private BatchKinds() {}
 
-    static Strategy job() {
+    public static Strategy job() {
         return DeclaredStrategy.withStatus().generation().defaults(BatchKinds::jobDefaults)
                 .drops(job -> dropFromJob(job.path("spec")))
                 .onCreate(BatchKinds::generateSelector).rules(check -> {
@@ -125,7 +125,7 @@ final class BatchKinds {
         }
     }
 
-    static Strategy cronJob() {
+    public static Strategy cronJob() {
         return DeclaredStrategy.withStatus().generation().defaults(cron -> {
             ObjectNode spec = Defaults.object(cron, "spec");
             Defaults.text(spec, "concurrencyPolicy", "Allow");

@@ -13,7 +13,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** The kinds of the certificates group besides signing requests. */
-final class CertificateKinds {
+public final class CertificateKinds {
     private static final long MIN_SECONDS = 3600;
     private static final long MAX_SECONDS = 91L * 24 * 3600;
     private static final int MAX_BUNDLE_BYTES = 1 << 20;
@@ -24,7 +24,7 @@ final class CertificateKinds {
 
     private CertificateKinds() {}
 
-    static Strategy trustBundle() {
+    public static Strategy trustBundle() {
         return DeclaredStrategy.plain().conditionalUpdates().rules(check -> {
             Check spec = check.at("spec");
             Check signer = spec.at("signerName");
@@ -57,7 +57,7 @@ final class CertificateKinds {
         return Names.dns1123Subdomain(name.substring(prefix.length()));
     }
 
-    static void signer(Check signer) {
+    public static void signer(Check signer) {
         if (signer.empty()) {
             signer.required();
             return;
@@ -94,7 +94,7 @@ final class CertificateKinds {
         }
     }
 
-    static Strategy podCertificateRequest(InstantSource clock) {
+    public static Strategy podCertificateRequest(InstantSource clock) {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check spec = check.at("spec");
             Check signer = spec.at("signerName").required();

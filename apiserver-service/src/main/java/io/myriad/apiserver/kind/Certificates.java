@@ -20,13 +20,13 @@ import io.myriad.certificates.CertificateRequest;
  * Validates the format of certificates in objects, but not whether they are trusted. The JDK's parser is not used, as it
  * rejects certificates without a subject.
  */
-final class Certificates {
+public final class Certificates {
     private static final String CERTIFICATE = PemBlock.CERTIFICATE;
 
     private Certificates() {}
 
     /** What is wrong with the certificate and key of a secret's data, for a warning. */
-    static List<String> pairProblems(JsonNode data) {
+    public static List<String> pairProblems(JsonNode data) {
         String certificates = decoded(data.path("tls.crt").stringValue(""));
         if (!certificates.contains("-----BEGIN " + CERTIFICATE + "-----")) {
             return List.of("tls: failed to find any PEM data in certificate input");
@@ -54,7 +54,7 @@ final class Certificates {
     }
 
     /** What is wrong with PEM text that should name trust anchors, in upstream's words. */
-    static List<String> anchorProblems(String pem) {
+    public static List<String> anchorProblems(String pem) {
         List<String> problems = new ArrayList<>();
         Map<ByteBuffer, List<Integer>> anchors = new LinkedHashMap<>();
         List<PemBlock> blocks = PemBlock.all(pem);
@@ -94,7 +94,7 @@ final class Certificates {
     }
 
     /** What is wrong with the PEM text of an issued certificate, or null. */
-    static @Nullable String chainProblem(String pem) {
+    public static @Nullable String chainProblem(String pem) {
         List<PemBlock> blocks = PemBlock.all(pem);
         for (PemBlock block : blocks) {
             if (!block.type().equals(CERTIFICATE)) {
@@ -111,7 +111,7 @@ final class Certificates {
     }
 
     /** What is wrong with the PEM text of a certificate request, including its signature; or null. */
-    static @Nullable String requestProblem(String pem) {
+    public static @Nullable String requestProblem(String pem) {
         List<PemBlock> blocks = PemBlock.all(pem);
         if (blocks.isEmpty() || !blocks.getFirst().type().equals("CERTIFICATE REQUEST")) {
             return "PEM block type must be CERTIFICATE REQUEST";
@@ -127,7 +127,7 @@ final class Certificates {
     }
 
     /** The text behind base64, or empty when it is none. */
-    static String decoded(String base64) {
+    public static String decoded(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException notBase64) {

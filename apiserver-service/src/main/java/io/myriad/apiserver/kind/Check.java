@@ -23,7 +23,7 @@ import io.myriad.api.value.Quantity;
  * check.at("name").required().named(Names::dns1123Label)}. After the first error about a value the rest of its chain
  * is skipped, because upstream reports one error for each mistake.
  */
-final class Check {
+public final class Check {
     private final List<FieldError> errors;
     /** The value that this one is in; null for the object. */
     private final @Nullable Check parent;
@@ -42,12 +42,12 @@ final class Check {
     }
 
     /** The whole object; paths start without a dot. */
-    static Check of(JsonNode object, List<FieldError> errors) {
+    public static Check of(JsonNode object, List<FieldError> errors) {
         return new Check(errors, null, "", false, object);
     }
 
     /** The value of a field. */
-    Check at(String field) {
+    public Check at(String field) {
         return new Check(errors, this, field, false, value.path(field));
     }
 
@@ -57,36 +57,36 @@ final class Check {
     }
 
     /** The value of a map's key. */
-    Check key(String key) {
+    public Check key(String key) {
         return new Check(errors, this, key, true, value.path(key));
     }
 
     /** An element of a list. */
-    Check item(int index) {
+    public Check item(int index) {
         return new Check(errors, this, index, true, value.path(index));
     }
 
     /** Every element of a list, in order. */
-    void items(Consumer<Check> rule) {
+    public void items(Consumer<Check> rule) {
         for (int i = 0; i < value.size(); i++) {
             rule.accept(item(i));
         }
     }
 
     /** Every element of a list that is not too long; the elements of a longer one are not looked at. */
-    void items(int max, Consumer<Check> rule) {
+    public void items(int max, Consumer<Check> rule) {
         if (tooMany(max).passed()) {
             items(rule);
         }
     }
 
     /** Every entry of a map, in order; the check's path ends in the key in brackets. */
-    void entries(java.util.function.BiConsumer<String, Check> rule) {
+    public void entries(java.util.function.BiConsumer<String, Check> rule) {
         entries(Integer.MAX_VALUE, rule);
     }
 
     /** The same, with the middle of keys that are longer than {@code shown} left out of the path. */
-    void entries(int shown, java.util.function.BiConsumer<String, Check> rule) {
+    public void entries(int shown, java.util.function.BiConsumer<String, Check> rule) {
         for (String key : value.propertyNames()) {
             rule.accept(key, new Check(errors, this, abbreviated(key, shown), true, value.path(key)));
         }
@@ -100,28 +100,28 @@ final class Check {
     }
 
     /** Whether there is a value: not absent, not null. */
-    boolean present() {
+    public boolean present() {
         return !value.isMissingNode() && !value.isNull();
     }
 
     /** Whether there is nothing but what Go gives to fields that are not sent: empty texts, 0, false. */
-    boolean zero() {
+    public boolean zero() {
         return empty() || value.isNumber() && number() == 0 || value.isBoolean() && !isTrue()
                 || value.isObject() && value.propertyNames().stream().allMatch(field -> at(field).zero());
     }
 
     /** Whether there is nothing, or only an empty text, list or map. */
-    boolean empty() {
+    public boolean empty() {
         return !present() || value.isString() && value.stringValue().isEmpty()
                 || value.isContainer() && value.isEmpty();
     }
 
-    JsonNode value() {
+    public JsonNode value() {
         return value;
     }
 
     /** The path of the value, put together when there is something to say about it. */
-    String path() {
+    public String path() {
         if (parent == null) {
             return "";
         }
@@ -130,31 +130,31 @@ final class Check {
     }
 
     /** The text, or empty. */
-    String text() {
+    public String text() {
         return value.stringValue("");
     }
 
     /** The whole number, or 0. */
-    long number() {
+    public long number() {
         return value.longValue(0);
     }
 
-    boolean isTrue() { return value.booleanValue(false); }
+    public boolean isTrue() { return value.booleanValue(false); }
 
-    boolean is(String text) {
+    public boolean is(String text) {
         return text().equals(text);
     }
 
-    int size() {
+    public int size() {
         return value.size();
     }
 
     /** There must be something. */
-    Check required() {
+    public Check required() {
         return required("");
     }
 
-    Check required(String detail) {
+    public Check required(String detail) {
         if (empty()) {
             add(FieldError.required(path(), detail));
         }
@@ -162,11 +162,11 @@ final class Check {
     }
 
     /** One of these texts, when there is any. */
-    Check oneOf(String... supported) {
+    public Check oneOf(String... supported) {
         return oneOf(List.of(supported));
     }
 
-    Check oneOf(Collection<String> supported) {
+    public Check oneOf(Collection<String> supported) {
         if (!empty() && !supported.contains(text())) {
             add(FieldError.notSupported(path(), text(), supported));
         }
@@ -174,12 +174,12 @@ final class Check {
     }
 
     /** One of these texts, for fields that upstream keeps as pointers: an empty text is one too. */
-    Check oneOfWhenPresent(String... supported) {
+    public Check oneOfWhenPresent(String... supported) {
         return present() ? oneOfAlways(supported) : this;
     }
 
     /** One of these texts, and there must be one. Upstream says of a missing one that it is not supported. */
-    Check oneOfAlways(String... supported) {
+    public Check oneOfAlways(String... supported) {
         if (!List.of(supported).contains(text())) {
             add(FieldError.notSupported(path(), text(), List.of(supported)));
         }
@@ -187,12 +187,12 @@ final class Check {
     }
 
     /** A rule of {@code io.myriad.api.value.Names}, for texts that are not empty. */
-    Check named(Function<String, List<String>> rule) {
+    public Check named(Function<String, List<String>> rule) {
         return empty() ? this : matches(rule);
     }
 
     /** As {@link #named}, for empty texts too. */
-    Check matches(Function<String, List<String>> rule) {
+    public Check matches(Function<String, List<String>> rule) {
         if (present() && !failed) {
             for (String message : rule.apply(text())) {
                 errors.add(FieldError.invalid(path(), text(), message));
@@ -203,12 +203,12 @@ final class Check {
     }
 
     /** The same place, where no text is an empty one: for fields that upstream keeps as plain values. */
-    Check plain() {
+    public Check plain() {
         return present() ? this : on(StringNode.valueOf(""));
     }
 
     /** At least this number. */
-    Check min(long min) {
+    public Check min(long min) {
         if (present() && value.isNumber() && number() < min) {
             invalid("must be greater than or equal to " + min);
         }
@@ -216,14 +216,14 @@ final class Check {
     }
 
     /** Between these numbers, both included. */
-    Check range(long min, long max) {
+    public Check range(long min, long max) {
         if (present() && value.isNumber() && (number() < min || number() > max)) {
             invalid("must be between " + min + " and " + max + ", inclusive");
         }
         return this;
     }
 
-    Check maxLength(int length) {
+    public Check maxLength(int length) {
         if (present() && text().length() > length) {
             add(FieldError.tooLong(path(), length));
         }
@@ -231,7 +231,7 @@ final class Check {
     }
 
     /** A quantity that is not negative. */
-    Check quantity() {
+    public Check quantity() {
         Quantity quantity = parsed();
         if (quantity != null && quantity.signum() < 0) {
             invalid("must be greater than or equal to 0");
@@ -240,21 +240,21 @@ final class Check {
     }
 
     /** The quantity, or null when there is none. The codecs have refused texts that are none. */
-    @Nullable
+    public @Nullable
     Quantity parsed() {
         return present() ? quantity(value) : null;
     }
 
-    static Quantity quantity(JsonNode value) {
+    public static Quantity quantity(JsonNode value) {
         return Quantity.parse(value.isString() ? value.stringValue() : value.toString());
     }
 
     /** The same as in the old object. */
-    Check unchanged(JsonNode old) {
+    public Check unchanged(JsonNode old) {
         return unchanged(old, "field is immutable");
     }
 
-    Check unchanged(JsonNode old, String detail) {
+    public Check unchanged(JsonNode old, String detail) {
         if (differs(old)) {
             add(FieldError.invalid(path(), value.isString()
                     ? value.stringValue()
@@ -267,7 +267,7 @@ final class Check {
     }
 
     /** The same of a value that errors show as upstream's type of this name. */
-    Check unchanged(String type, JsonNode old) {
+    public Check unchanged(String type, JsonNode old) {
         if (differs(old)) {
             add(FieldError.invalid(path(), Difference.shown(type, value), "field is immutable"));
         }
@@ -285,7 +285,7 @@ final class Check {
     }
 
     /** No two elements with the same key; keys that are null do not count. The error is at the element's {@code field}. */
-    Check unique(String field, Function<JsonNode, @Nullable String> keyOf) {
+    public Check unique(String field, Function<JsonNode, @Nullable String> keyOf) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < value.size(); i++) {
             String key = keyOf.apply(value.path(i));
@@ -297,7 +297,7 @@ final class Check {
     }
 
     /** No two elements with the same text in a field; empty texts do not count. */
-    Check uniqueBy(String field) {
+    public Check uniqueBy(String field) {
         return unique(field, element -> {
             String text = element.path(field).stringValue("");
             return text.isEmpty() ? null : text;
@@ -305,7 +305,7 @@ final class Check {
     }
 
     /** Exactly one of these fields; {@code none} and {@code several} say what is wrong otherwise. */
-    Check exactlyOne(List<String> fields, Consumer<Check> none) {
+    public Check exactlyOne(List<String> fields, Consumer<Check> none) {
         List<String> found = new ArrayList<>();
         for (String field : fields) {
             if (value.hasNonNull(field)) {
@@ -322,45 +322,45 @@ final class Check {
     }
 
     /** This place's path over another value: where upstream's errors name a place that holds something else. */
-    Check on(JsonNode other) {
+    public Check on(JsonNode other) {
         return new Check(errors, parent, step, bracketed, other);
     }
 
     /** The same place without what was found there: for several errors about one place. */
-    Check fresh() {
+    public Check fresh() {
         return new Check(errors, parent, step, bracketed, value);
     }
 
     /** Reports a key or value of the map at this place, which upstream names by the map alone, for each rule. */
-    Check invalidKey(String shown, String detail) {
+    public Check invalidKey(String shown, String detail) {
         failed = false;
         return add(FieldError.invalid(path(), shown, detail));
     }
 
     /** Reports all problems of a text as one error. */
-    Check joined(Function<String, List<String>> rule, String separator) {
+    public Check joined(Function<String, List<String>> rule, String separator) {
         List<String> problems = empty() ? List.of() : rule.apply(text());
         return problems.isEmpty() ? this : invalid(String.join(separator, problems));
     }
 
-    Check invalid(String detail) {
+    public Check invalid(String detail) {
         Object shown = !present() ? "" : value.isString() ? value.stringValue() : value;
         return add(FieldError.invalid(path(), shown, detail));
     }
 
-    Check forbidden(String detail) {
+    public Check forbidden(String detail) {
         return add(FieldError.forbidden(path(), detail));
     }
 
-    Check duplicate() {
+    public Check duplicate() {
         return add(FieldError.duplicate(path(), text()));
     }
 
-    Check notFound() {
+    public Check notFound() {
         return add(FieldError.notFound(path(), text()));
     }
 
-    Check tooMany(int max) {
+    public Check tooMany(int max) {
         if (value.size() > max) {
             add(FieldError.tooMany(path(), value.size(), max));
         }
@@ -368,7 +368,7 @@ final class Check {
     }
 
     /** Adds an error, unless this check has found one already. */
-    Check add(FieldError error) {
+    public Check add(FieldError error) {
         if (!failed) {
             failed = true;
             errors.add(error);
@@ -377,12 +377,12 @@ final class Check {
     }
 
     /** Whether this check has found nothing so far. */
-    boolean passed() {
+    public boolean passed() {
         return !failed;
     }
 
     /** How many errors there are in the whole object. */
-    int errorCount() {
+    public int errorCount() {
         return errors.size();
     }
 }

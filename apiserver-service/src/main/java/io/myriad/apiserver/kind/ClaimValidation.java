@@ -7,13 +7,13 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** Validates the spec of persistent volume claims and claim templates. */
-final class ClaimValidation {
+public final class ClaimValidation {
     static final List<String> ACCESS_MODES = List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany",
             "ReadWriteOncePod");
 
     private ClaimValidation() {}
 
-    static void spec(Check spec) {
+    public static void spec(Check spec) {
         accessModes(spec.at("accessModes"));
         MetadataRules.selector(spec.at("selector"));
         Check storage = spec.at("resources").at("requests").key("storage");
@@ -54,7 +54,7 @@ final class ClaimValidation {
         reference.at("apiGroup").named(Names::dns1123Subdomain);
     }
 
-    static void accessModes(Check modes) {
+    public static void accessModes(Check modes) {
         if (modes.empty()) {
             modes.required("at least 1 access mode is required");
         }

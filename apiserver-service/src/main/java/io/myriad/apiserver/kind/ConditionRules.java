@@ -6,13 +6,13 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates lists of {@code metav1.Condition}. */
-final class ConditionRules {
+public final class ConditionRules {
     private static final int REASON_LIMIT = 1 << 10;
     private static final int MESSAGE_LIMIT = 32 << 10;
 
     private ConditionRules() {}
 
-    static void validate(Check conditions) {
+    public static void validate(Check conditions) {
         conditions.items(condition -> {
             condition.at("type").required().named(Names::qualifiedName);
             condition.at("status").required().oneOf("False", "True", "Unknown");

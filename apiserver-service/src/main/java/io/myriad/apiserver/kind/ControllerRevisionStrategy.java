@@ -3,10 +3,10 @@ package io.myriad.apiserver.kind;
 import io.myriad.api.FieldError;
 
 /** The strategy of ControllerRevisions. */
-final class ControllerRevisionStrategy {
+public final class ControllerRevisionStrategy {
     private ControllerRevisionStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().rules(check -> check.at("revision").min(0)).createRules(check -> {
             if (!check.at("data").value().isObject()) {
                 check.at("data").add(FieldError.required("data", "data must be a valid JSON object"));

@@ -17,7 +17,7 @@ import io.myriad.api.codec.JsonSyntax;
 import io.myriad.api.value.Names;
 
 /** The smaller kinds of the core group. */
-final class CoreKinds {
+public final class CoreKinds {
     private static final int DATA_SIZE_LIMIT_BYTES = 1 << 20;
     private static final List<String> TAINT_EFFECTS = List.of("NoExecute", "NoSchedule", "PreferNoSchedule");
     /** Types of secrets and the keys that they cannot do without. */
@@ -31,7 +31,7 @@ final class CoreKinds {
 
     private CoreKinds() {}
 
-    static Strategy configMap() {
+    public static Strategy configMap() {
         return DeclaredStrategy.plain().rules(check -> {
             // Upstream names no field of config maps, and shows that as brackets.
             data(check, "[]", "data", "binaryData");
@@ -43,7 +43,7 @@ final class CoreKinds {
         }).updateRules((check, old) -> immutable(check, old, "data", "binaryData"));
     }
 
-    static Strategy secret() {
+    public static Strategy secret() {
         return DeclaredStrategy.plain().defaults(secret -> {
             Defaults.text(secret, "type", "Opaque");
             if (secret.path("stringData") instanceof ObjectNode texts) {
@@ -133,7 +133,7 @@ final class CoreKinds {
         }
     }
 
-    static Strategy namespace() {
+    public static Strategy namespace() {
         return DeclaredStrategy.withStatus().named(NameRule.LABEL).defaults(namespace -> {
             String name = namespace.path("metadata").path("name").stringValue("");
             if (!name.isEmpty()) {
@@ -169,7 +169,7 @@ final class CoreKinds {
                 }).selectable(Map.of("status.phase", List.of("status", "phase"))).notSelectableByNamespace();
     }
 
-    static Strategy node() {
+    public static Strategy node() {
         return DeclaredStrategy.plain().heartbeats().defaults(node -> {
             Defaults.amounts(node.path("status"), "capacity", "allocatable");
             ObjectNode spec = Defaults.object(node, "spec");
@@ -268,7 +268,7 @@ final class CoreKinds {
         }
     }
 
-    static Strategy serviceAccount() {
+    public static Strategy serviceAccount() {
         return DeclaredStrategy.plain().onCreate(CoreKinds::namesOnly)
                 .onUpdate((account, old) -> namesOnly(account));
     }
@@ -280,7 +280,7 @@ final class CoreKinds {
         }
     }
 
-    static Strategy endpoints() {
+    public static Strategy endpoints() {
         return DeclaredStrategy.plain().createsOnUpdate().defaults(endpoints -> {
             for (JsonNode subset : endpoints.path("subsets")) {
                 for (JsonNode port : subset.path("ports")) {

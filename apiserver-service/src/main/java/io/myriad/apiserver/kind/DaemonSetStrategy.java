@@ -14,7 +14,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.value.JsonValues;
 
 /** Daemon sets. */
-final class DaemonSetStrategy implements Strategy {
+public final class DaemonSetStrategy implements Strategy {
     /** Where upstream counts the changes of the template, which the oldest API version had a field for. */
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?\\d{1,18}");

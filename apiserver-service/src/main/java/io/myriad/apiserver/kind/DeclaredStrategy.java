@@ -18,12 +18,12 @@ import io.myriad.api.FieldError;
  * A strategy composed of functions, for kinds that need no class of their own. Configured once before use, then
  * immutable.
  */
-final class DeclaredStrategy implements Strategy {
+public final class DeclaredStrategy implements Strategy {
     /** Looks at an update: the new object as a check, and the old one. */
-    interface UpdateRule extends BiConsumer<Check, ObjectNode> {}
+    public interface UpdateRule extends BiConsumer<Check, ObjectNode> {}
 
     /** What is said of an object, given the one that it replaces, or null. */
-    interface Warnings {
+    public interface Warnings {
         List<String> of(ObjectNode object, @Nullable ObjectNode old);
     }
 
@@ -50,130 +50,130 @@ final class DeclaredStrategy implements Strategy {
     private ToLongFunction<ObjectNode> timeToLive = object -> 0;
 
     /** A kind whose status, if any, is written along with the rest. */
-    static DeclaredStrategy plain() {
+    public static DeclaredStrategy plain() {
         return new DeclaredStrategy();
     }
 
     /** A kind whose status is written by the status subresource alone. */
-    static DeclaredStrategy withStatus() {
+    public static DeclaredStrategy withStatus() {
         DeclaredStrategy strategy = new DeclaredStrategy();
         strategy.status = true;
         return strategy;
     }
 
-    DeclaredStrategy named(NameRule rule) {
+    public DeclaredStrategy named(NameRule rule) {
         nameRule = rule;
         return this;
     }
 
-    DeclaredStrategy generation() {
+    public DeclaredStrategy generation() {
         generation = true;
         return this;
     }
 
-    DeclaredStrategy createsOnUpdate() {
+    public DeclaredStrategy createsOnUpdate() {
         createsOnUpdate = true;
         return this;
     }
 
     /** Updates must say which version they replace. */
-    DeclaredStrategy conditionalUpdates() {
+    public DeclaredStrategy conditionalUpdates() {
         unconditionalUpdates = false;
         return this;
     }
 
-    DeclaredStrategy selectable(Map<String, List<String>> fields) {
+    public DeclaredStrategy selectable(Map<String, List<String>> fields) {
         selectable = fields;
         return this;
     }
 
     /** The time that holders renew. */
-    DeclaredStrategy renewed(String... path) {
+    public DeclaredStrategy renewed(String... path) {
         renewed = List.of(path);
         return this;
     }
 
     /** Conditions have times of heartbeats. */
-    DeclaredStrategy heartbeats() {
+    public DeclaredStrategy heartbeats() {
         heartbeats = true;
         return this;
     }
 
-    DeclaredStrategy defaults(Consumer<ObjectNode> setter) {
+    public DeclaredStrategy defaults(Consumer<ObjectNode> setter) {
         defaults = setter;
         return this;
     }
 
     /** Removes the fields of features that are off. */
-    DeclaredStrategy drops(Consumer<ObjectNode> remover) {
+    public DeclaredStrategy drops(Consumer<ObjectNode> remover) {
         disabled = remover;
         return this;
     }
 
     /** What creation resets besides the status. */
-    DeclaredStrategy onCreate(Consumer<ObjectNode> setter) {
+    public DeclaredStrategy onCreate(Consumer<ObjectNode> setter) {
         creation = setter;
         return this;
     }
 
     /** What an update keeps besides the status. */
-    DeclaredStrategy onUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
+    public DeclaredStrategy onUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
         update = setter;
         return this;
     }
 
     /** What a write of the status sets besides what was sent. */
-    DeclaredStrategy onStatusUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
+    public DeclaredStrategy onStatusUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
         statusUpdate = setter;
         return this;
     }
 
-    DeclaredStrategy rules(Consumer<Check> check) {
+    public DeclaredStrategy rules(Consumer<Check> check) {
         rules = check;
         return this;
     }
 
     /** What holds for new objects besides. */
-    DeclaredStrategy createRules(Consumer<Check> check) {
+    public DeclaredStrategy createRules(Consumer<Check> check) {
         createRules = check;
         return this;
     }
 
-    DeclaredStrategy updateRules(UpdateRule check) {
+    public DeclaredStrategy updateRules(UpdateRule check) {
         updateRules = check;
         return this;
     }
 
     /** What a write of the status must keep to. */
-    DeclaredStrategy statusRules(UpdateRule check) {
+    public DeclaredStrategy statusRules(UpdateRule check) {
         statusRules = check;
         return this;
     }
 
     /** A write of the status changes no labels, annotations, finalizers or owners. */
-    DeclaredStrategy statusKeepsMetadata() {
+    public DeclaredStrategy statusKeepsMetadata() {
         statusKeepsMetadata = true;
         return this;
     }
 
     /** Field selectors may not name the namespace. */
-    DeclaredStrategy notSelectableByNamespace() {
+    public DeclaredStrategy notSelectableByNamespace() {
         byNamespace = false;
         return this;
     }
 
     /** What clients are told about an object that is accepted all the same. */
-    DeclaredStrategy warns(Function<ObjectNode, List<String>> texts) {
+    public DeclaredStrategy warns(Function<ObjectNode, List<String>> texts) {
         return warnsOfChange((object, old) -> texts.apply(object));
     }
 
     /** As {@link #warns}, for what is said once only. */
-    DeclaredStrategy warnsOfChange(Warnings texts) {
+    public DeclaredStrategy warnsOfChange(Warnings texts) {
         warnings = texts;
         return this;
     }
 
-    DeclaredStrategy expires(ToLongFunction<ObjectNode> seconds) {
+    public DeclaredStrategy expires(ToLongFunction<ObjectNode> seconds) {
         timeToLive = seconds;
         return this;
     }

@@ -12,7 +12,7 @@ import io.myriad.api.value.Quantity;
 public final class Defaults {
     private Defaults() {}
 
-    static void text(ObjectNode object, String field, String value) {
+    public static void text(ObjectNode object, String field, String value) {
         JsonNode present = object.path(field);
         if (absent(object, field) || present.isString() && present.stringValue().isEmpty()) {
             object.put(field, value);
@@ -20,26 +20,26 @@ public final class Defaults {
     }
 
     /** For texts that upstream keeps as pointers: an empty one is a value, and a wrong one mostly. */
-    static void optionalText(ObjectNode object, String field, String value) {
+    public static void optionalText(ObjectNode object, String field, String value) {
         if (absent(object, field)) {
             object.put(field, value);
         }
     }
 
-    static void number(ObjectNode object, String field, long value) {
+    public static void number(ObjectNode object, String field, long value) {
         if (absent(object, field)) {
             object.put(field, value);
         }
     }
 
     /** For numbers that upstream keeps as plain values: zero is absent too. */
-    static void positive(ObjectNode object, String field, long value) {
+    public static void positive(ObjectNode object, String field, long value) {
         if (absent(object, field) || object.path(field).longValue(1) == 0) {
             object.put(field, value);
         }
     }
 
-    static void flag(ObjectNode object, String field, boolean value) {
+    public static void flag(ObjectNode object, String field, boolean value) {
         if (absent(object, field)) {
             object.put(field, value);
         }
@@ -51,7 +51,7 @@ public final class Defaults {
     }
 
     /** Rounds amounts finer than a thousandth up. Each list of amounts of the core kinds is treated so. */
-    static void amounts(JsonNode object, String... lists) {
+    public static void amounts(JsonNode object, String... lists) {
         for (String list : lists) {
             if (object.path(list) instanceof ObjectNode amounts) {
                 amounts.properties().forEach(Defaults::round);
@@ -67,12 +67,12 @@ public final class Defaults {
         }
     }
 
-    static boolean absent(JsonNode object, String field) {
+    public static boolean absent(JsonNode object, String field) {
         return !object.hasNonNull(field);
     }
 
     /** Takes over what a write of the status may not change of the metadata. */
-    static void keepMetadata(ObjectNode object, JsonNode old) {
+    public static void keepMetadata(ObjectNode object, JsonNode old) {
         ObjectNode metadata = object(object, "metadata");
         for (String field : new String[]{"annotations", "labels", "finalizers", "ownerReferences", "generation",
                 "deletionTimestamp"}) {
@@ -81,7 +81,7 @@ public final class Defaults {
     }
 
     /** Makes {@code field} what it is in {@code old}, absent included. */
-    static void keep(ObjectNode object, JsonNode old, String field) {
+    public static void keep(ObjectNode object, JsonNode old, String field) {
         JsonNode before = old.get(field);
         if (before == null) {
             object.remove(field);

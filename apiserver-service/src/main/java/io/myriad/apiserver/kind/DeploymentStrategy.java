@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 
 /** Deployments. */
-final class DeploymentStrategy implements Strategy {
+public final class DeploymentStrategy implements Strategy {
     @Override
     public void applyDefaults(ObjectNode deployment) {
         ObjectNode spec = Defaults.object(deployment, "spec");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Warnings for selectors that use deprecated node labels. */
-final class DeprecatedNodeLabels {
+public final class DeprecatedNodeLabels {
     private static final Map<String, String> TEXTS = Map.of("beta.kubernetes.io/arch",
             "deprecated since v1.14; use \"kubernetes.io/arch\" instead", "beta.kubernetes.io/os",
             "deprecated since v1.14; use \"kubernetes.io/os\" instead", "failure-domain.beta.kubernetes.io/region",
@@ -24,12 +24,12 @@ final class DeprecatedNodeLabels {
     private DeprecatedNodeLabels() {}
 
     /** What is to be said of a label, or null. */
-    static @Nullable String text(String label) {
+    public static @Nullable String text(String label) {
         return TEXTS.get(label);
     }
 
     /** The warnings of a {@code metav1.LabelSelector} over nodes. */
-    static List<String> ofSelector(String at, JsonNode selector) {
+    public static List<String> ofSelector(String at, JsonNode selector) {
         List<String> texts = ofExpressions(at, selector);
         selector.path("matchLabels").forEachEntry((label, value) -> {
             String text = text(label);
@@ -41,7 +41,7 @@ final class DeprecatedNodeLabels {
     }
 
     /** The warnings of {@code matchExpressions}, in a selector or in a term of a node selector. */
-    static List<String> ofExpressions(String at, JsonNode term) {
+    public static List<String> ofExpressions(String at, JsonNode term) {
         List<String> texts = new ArrayList<>();
         int index = 0;
         for (JsonNode expression : term.path("matchExpressions")) {

@@ -15,13 +15,13 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
 
 /** Dynamic resource allocation. */
-final class DeviceKinds {
+public final class DeviceKinds {
     private static final int CONFIGURATIONS_LIMIT = 32;
     private static final int CONDITIONS_LIMIT = 8;
 
     private DeviceKinds() {}
 
-    static Strategy claim() {
+    public static Strategy claim() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata()
                 .defaults(claim -> {
                     claimDefaults(claim.path("spec"));
@@ -40,7 +40,7 @@ final class DeviceKinds {
                 .statusRules(DeviceAllocationValidation::validate);
     }
 
-    static Strategy taintRule(InstantSource clock) {
+    public static Strategy taintRule(InstantSource clock) {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().generation().conditionalUpdates()
                 .defaults(rule -> taintDefaults(rule.path("spec").path("taint"), clock)).onUpdate((rule, old) -> {
                     JsonNode before = old.path("spec").path("taint");
@@ -80,7 +80,7 @@ final class DeviceKinds {
         DeviceRules.taint(spec.at("taint"), newEffect);
     }
 
-    static Strategy claimTemplate() {
+    public static Strategy claimTemplate() {
         return DeclaredStrategy.plain().defaults(template -> claimDefaults(template.path("spec").path("spec")))
                 .drops(template -> dropClaimFeatures(template.path("spec").path("spec")))
                 .createRules(DeviceKinds::templateRules).updateRules((check, old) -> {
@@ -130,7 +130,7 @@ final class DeviceKinds {
         }
     }
 
-    static Strategy deviceClass() {
+    public static Strategy deviceClass() {
         return DeclaredStrategy.plain().generation().named(NameRule.FINAL_SUBDOMAIN).rules(check -> {
             Check spec = check.at("spec");
             DeviceRules.selectors(spec.at("selectors"));
@@ -151,7 +151,7 @@ final class DeviceKinds {
         return problems;
     }
 
-    static Strategy slice(InstantSource clock) {
+    public static Strategy slice(InstantSource clock) {
         return DeclaredStrategy.plain().generation().defaults(slice -> {
             for (JsonNode device : slice.path("spec").path("devices")) {
                 device.path("taints").forEach(taint -> taintDefaults(taint, clock));

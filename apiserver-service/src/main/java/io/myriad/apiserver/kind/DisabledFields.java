@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Removes the fields of pods that belong to features that are off. */
-final class DisabledFields {
+public final class DisabledFields {
     private static final String[] CONTAINER_LISTS = {"initContainers", "containers", "ephemeralContainers"};
     /** Containers were once listed there. */
     private static final String[] CONTAINER_ANNOTATIONS = {"pod.beta.kubernetes.io/init-containers",
@@ -16,14 +16,14 @@ final class DisabledFields {
     private DisabledFields() {}
 
     /** Removes fields of an object, if it is one. */
-    static void drop(JsonNode value, String... fields) {
+    public static void drop(JsonNode value, String... fields) {
         if (value instanceof ObjectNode object) {
             object.remove(List.of(fields));
         }
     }
 
     /** Of a pod, or of a template for pods. */
-    static void dropFromPod(JsonNode pod) {
+    public static void dropFromPod(JsonNode pod) {
         drop(pod.path("metadata").path("annotations"), CONTAINER_ANNOTATIONS);
         JsonNode spec = pod.path("spec");
         drop(spec, "evictionResponders", "schedulingGroup");

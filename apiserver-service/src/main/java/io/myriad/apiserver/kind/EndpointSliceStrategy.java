@@ -13,7 +13,7 @@ import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Names;
 
 /** The strategy of EndpointSlices. */
-final class EndpointSliceStrategy {
+public final class EndpointSliceStrategy {
     private static final String TOPOLOGY = "deprecatedTopology";
     private static final String HOST_LABEL = "kubernetes.io/hostname";
     private static final int HINTS_LIMIT = 8;
@@ -24,7 +24,7 @@ final class EndpointSliceStrategy {
 
     private EndpointSliceStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().generation().defaults(slice -> {
             for (JsonNode port : slice.path("ports")) {
                 if (port instanceof ObjectNode object) {

@@ -10,7 +10,7 @@ import io.myriad.api.value.Names;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 
 /** Events, which the core group and {@code events.k8s.io} serve with other names. Errors use those of the core group. */
-final class EventKinds {
+public final class EventKinds {
     private static final int TEXT_LIMIT = 128;
     private static final int NOTE_LIMIT = 1024;
     /** What never changes after an event was made with its newer names, and how the core group calls it. */
@@ -25,14 +25,14 @@ final class EventKinds {
     private EventKinds() {}
 
     /** @param seconds how long events are kept */
-    static Strategy core(long seconds) {
+    public static Strategy core(long seconds) {
         return eventWith(seconds,
                 check -> common(check, check.at("involvedObject"), check.at("reportingComponent"),
                         check.at("message")))
                 .named(NameRule.PATH_SEGMENT);
     }
 
-    static Strategy events(long seconds) {
+    public static Strategy events(long seconds) {
         return eventWith(seconds,
                 check -> common(check, renamed(check, "regarding"), check.at("reportingController"),
                         renamed(check, "note")))

@@ -7,11 +7,11 @@ import io.myriad.cel.ExpressionResult;
 import io.myriad.cel.ExpressionScope;
 
 /** Reports errors in CEL expressions as field errors. */
-final class Expressions {
+public final class Expressions {
     private Expressions() {}
 
     /** Reports what is wrong with an expression that selects devices. */
-    static void ofDevices(Check expression) {
+    public static void ofDevices(Check expression) {
         DeviceSelector selector = DeviceSelector.compile(expression.text());
         if (!selector.error().isEmpty()) {
             expression.invalid(selector.error());
@@ -25,7 +25,7 @@ final class Expressions {
      *
      * @param absent what to say when there is none
      */
-    static AdmissionExpression check(Check expression, String absent, ExpressionScope scope, ExpressionResult result) {
+    public static AdmissionExpression check(Check expression, String absent, ExpressionScope scope, ExpressionResult result) {
         AdmissionExpression compiled = scope.compile(expression.text(), result);
         if (expression.text().isBlank()) {
             expression.add(FieldError.required(expression.path(), absent));

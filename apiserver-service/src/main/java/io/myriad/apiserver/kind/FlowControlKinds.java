@@ -11,7 +11,7 @@ import io.myriad.api.value.Names;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 
 /** FlowSchemas and PriorityLevelConfigurations. */
-final class FlowControlKinds {
+public final class FlowControlKinds {
     private static final int PRECEDENCE_LIMIT = 10_000;
     private static final int QUEUES_LIMIT = 10_000_000;
     private static final int HASH_BITS = 60;
@@ -21,7 +21,7 @@ final class FlowControlKinds {
 
     private FlowControlKinds() {}
 
-    static Strategy flowSchema() {
+    public static Strategy flowSchema() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().generation().defaults(object -> {
             ObjectNode spec = Defaults.object(object, "spec");
             Defaults.positive(spec, "matchingPrecedence", 1000);
@@ -142,7 +142,7 @@ final class FlowControlKinds {
         conditions.unique("type", condition -> condition.path("type").stringValue(""));
     }
 
-    static Strategy priorityLevel() {
+    public static Strategy priorityLevel() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().generation().defaults(object -> {
             ObjectNode spec = Defaults.object(object, "spec");
             if (spec.path("limited") instanceof ObjectNode limited) {

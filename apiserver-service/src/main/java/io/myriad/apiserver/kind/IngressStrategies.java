@@ -8,7 +8,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** The strategies of Ingresses and IngressClasses. */
-final class IngressStrategies {
+public final class IngressStrategies {
     private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
     private static final int CONTROLLER_LIMIT = 250;
 
@@ -17,7 +17,7 @@ final class IngressStrategies {
 
     private IngressStrategies() {}
 
-    static Strategy ingress() {
+    public static Strategy ingress() {
         return DeclaredStrategy.withStatus().generation().rules(check -> {
             Check spec = check.at("spec");
             if (spec.at("rules").empty() && !spec.at("defaultBackend").present()) {
@@ -114,7 +114,7 @@ final class IngressStrategies {
         }
     }
 
-    static Strategy ingressClass() {
+    public static Strategy ingressClass() {
         return DeclaredStrategy.plain().generation().defaults(object -> {
             if (object.path("spec").path("parameters") instanceof ObjectNode parameters) {
                 Defaults.optionalText(parameters, "scope", "Cluster");

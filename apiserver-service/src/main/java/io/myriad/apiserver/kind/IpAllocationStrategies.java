@@ -9,10 +9,10 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Names;
 
 /** The strategies of IPAddresses and ServiceCIDRs. */
-final class IpAllocationStrategies {
+public final class IpAllocationStrategies {
     private IpAllocationStrategies() {}
 
-    static Strategy ipAddress() {
+    public static Strategy ipAddress() {
         return DeclaredStrategy.plain().rules(check -> {
             canonical(check.at("metadata").at("name"));
             Check parent = check.at("spec").at("parentRef");
@@ -38,7 +38,7 @@ final class IpAllocationStrategies {
         }
     }
 
-    static Strategy serviceCidr() {
+    public static Strategy serviceCidr() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata()
                 .createRules(check -> cidrs(check.at("spec").at("cidrs"))).updateRules((check, old) -> {
                     Check cidrs = check.at("spec").at("cidrs");

@@ -1,10 +1,10 @@
 package io.myriad.apiserver.kind;
 
 /** The strategy of Leases. */
-final class LeaseStrategy {
+public final class LeaseStrategy {
     private LeaseStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().createsOnUpdate().conditionalUpdates().renewed("spec", "renewTime")
                 .rules(check -> {
                     Check spec = check.at("spec");

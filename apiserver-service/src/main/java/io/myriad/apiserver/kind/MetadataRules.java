@@ -6,19 +6,19 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates labels, annotations and label selectors. */
-final class MetadataRules {
+public final class MetadataRules {
     private static final int ANNOTATIONS_SIZE_LIMIT_BYTES = 256 * 1024;
 
     private MetadataRules() {}
 
-    static void labels(Check labels) {
+    public static void labels(Check labels) {
         labels.entries((key, value) -> {
             Names.qualifiedName(key).forEach(message -> labels.fresh().invalidKey(key, message));
             Names.labelValue(value.text()).forEach(message -> labels.fresh().invalidKey(value.text(), message));
         });
     }
 
-    static void annotations(Check annotations) {
+    public static void annotations(Check annotations) {
         long[] size = {0};
         annotations.entries((key, value) -> {
             Names.qualifiedName(key.toLowerCase(Locale.ROOT))
@@ -31,7 +31,7 @@ final class MetadataRules {
     }
 
     /** The metadata of claims that are made from a template: labels and annotations only. */
-    static void claimTemplate(Check metadata) {
+    public static void claimTemplate(Check metadata) {
         labels(metadata.at("labels"));
         annotations(metadata.at("annotations"));
         for (String field : metadata.value().propertyNames()) {
@@ -44,7 +44,7 @@ final class MetadataRules {
     }
 
     /** A {@code metav1.LabelSelector}. */
-    static void selector(Check selector) {
+    public static void selector(Check selector) {
         labels(selector.at("matchLabels"));
         selector.at("matchExpressions").items(expression -> {
             boolean values = !expression.at("values").empty();

@@ -7,12 +7,12 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Names;
 
 /** StorageVersionMigrations. */
-final class MigrationKind {
+public final class MigrationKind {
     private static final List<String> ENDS = List.of("Succeeded", "Failed");
 
     private MigrationKind() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check resource = check.at("spec").at("resource");
             resource.at("resource").required("resource is required to be set").joined(Names::dns1035Label, ",");

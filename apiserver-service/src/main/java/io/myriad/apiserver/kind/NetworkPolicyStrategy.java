@@ -12,10 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 
 /** The strategy of NetworkPolicies. */
-final class NetworkPolicyStrategy {
+public final class NetworkPolicyStrategy {
     private NetworkPolicyStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().generation().defaults(policy -> {
             ObjectNode spec = Defaults.object(policy, "spec");
             for (String direction : new String[]{"ingress", "egress"}) {

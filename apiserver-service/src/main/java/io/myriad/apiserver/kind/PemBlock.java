@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param headers whether it has any
  */
-@SuppressWarnings("ArrayRecordComponent") // blocks are never compared
+@SuppressWarnings("ArrayRecordComponent") public // blocks are never compared
 record PemBlock(String type, boolean headers, byte[] content) {
-    static final String CERTIFICATE = "CERTIFICATE";
+    public static final String CERTIFICATE = "CERTIFICATE";
 
     private static final String BEGIN = "-----BEGIN ";
     private static final String DASHES = "-----";
 
     /** The blocks of a text, in linear time. As in Go, text between blocks and malformed blocks are skipped. */
-    static List<PemBlock> all(String pem) {
+    public static List<PemBlock> all(String pem) {
         List<PemBlock> blocks = new ArrayList<>();
         String type = null;
         boolean headers = false;
@@ -56,7 +56,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
     }
 
     /** The content as a certificate; null when it is none. */
-    @Nullable
+    public @Nullable
     X509CertificateHolder certificate() {
         try {
             return new X509CertificateHolder(content);

@@ -1,10 +1,10 @@
 package io.myriad.apiserver.kind;
 
 /** The strategy of PodDisruptionBudgets. */
-final class PodDisruptionBudgetStrategy {
+public final class PodDisruptionBudgetStrategy {
     private PodDisruptionBudgetStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.withStatus().generation().conditionalUpdates().named(NameRule.PATH_SEGMENT)
                 .rules(check -> {
                     Check spec = check.at("spec");

@@ -4,13 +4,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Defaults of pod specs, in pods and in templates. */
-final class PodSpecDefaults {
+public final class PodSpecDefaults {
     private static final int FILE_MODE = 0644;
 
     private PodSpecDefaults() {}
 
     /** Defaults of the spec in a template: {@code {metadata, spec}}. */
-    static void ofTemplate(JsonNode template) {
+    public static void ofTemplate(JsonNode template) {
         if (template instanceof ObjectNode object) {
             apply(Defaults.object(object, "spec"));
         }

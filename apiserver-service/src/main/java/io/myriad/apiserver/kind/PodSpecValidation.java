@@ -8,7 +8,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates pod specs, in pods and in templates. Containers, volumes and scheduling have separate classes. */
-final class PodSpecValidation {
+public final class PodSpecValidation {
     private static final List<String> PROFILES = List.of("Localhost", "RuntimeDefault", "Unconfined");
     /** The longest path of a file, without its end. */
     private static final int APP_ARMOR_NAME_LIMIT = 4095;
@@ -20,12 +20,12 @@ final class PodSpecValidation {
     private PodSpecValidation() {}
 
     /** A template: {@code {metadata, spec}} below {@code template}. */
-    static void validateTemplate(Check template) {
+    public static void validateTemplate(Check template) {
         PodTemplateRules.metadata(template);
         validate(template.at("spec"), true);
     }
 
-    static void validate(Check spec, boolean template) {
+    public static void validate(Check spec, boolean template) {
         validate(spec, template, Set.of());
     }
 
@@ -116,7 +116,7 @@ final class PodSpecValidation {
     }
 
     /** Also of priority classes. */
-    static void preemption(Check policy) {
+    public static void preemption(Check policy) {
         if (policy.present()) {
             policy.required().oneOf("Never", "PreemptLowerPriority");
         }

@@ -16,12 +16,12 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Timestamps;
 
 /** The strategy of pods. */
-final class PodStrategy implements Strategy {
+public final class PodStrategy implements Strategy {
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
     private final InstantSource clock;
 
-    PodStrategy(InstantSource clock) {
+    public PodStrategy(InstantSource clock) {
         this.clock = clock;
     }
 

@@ -15,7 +15,7 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Names;
 
 /** Validation rules that are common to the kinds with a pod template. */
-final class PodTemplateRules {
+public final class PodTemplateRules {
     private PodTemplateRules() {}
 
     /**
@@ -24,7 +24,7 @@ final class PodTemplateRules {
      * @param spec the spec that has both
      * @param selectorMayBeMissing whether an absent selector is no error of its own
      */
-    static void selectorAndTemplate(Check spec, boolean selectorMayBeMissing, boolean conversionErrors) {
+    public static void selectorAndTemplate(Check spec, boolean selectorMayBeMissing, boolean conversionErrors) {
         Check selector = spec.at("selector");
         int before = selector.errorCount();
         if (!selector.present()) {
@@ -50,14 +50,14 @@ final class PodTemplateRules {
     }
 
     /** A {@code metav1.LabelSelector} selects what it is for. */
-    static void matches(Check selector, Check labels) {
+    public static void matches(Check selector, Check labels) {
         if (!selector.present() || isSelector(selector.value()) && !matches(selector.value(), labels.value())) {
             labels.invalid("`selector` does not match template `labels`");
         }
     }
 
     /** Whether a selector can be used at all. */
-    static boolean isSelector(JsonNode selector) {
+    public static boolean isSelector(JsonNode selector) {
         List<FieldError> errors = new ArrayList<>();
         MetadataRules.selector(Check.of(selector, errors));
         return errors.isEmpty();
@@ -70,12 +70,12 @@ final class PodTemplateRules {
     }
 
     /** The template of pods that are replaced for ever. */
-    static void replacedPods(Check template) {
+    public static void replacedPods(Check template) {
         replacedPods(template, Set.of());
     }
 
     /** @param claimed the volumes that each pod gets besides those of the template */
-    static void replacedPods(Check template, Set<String> claimed) {
+    public static void replacedPods(Check template, Set<String> claimed) {
         metadata(template);
         PodSpecValidation.validate(template.at("spec"), true, claimed);
         Check policy = template.at("spec").at("restartPolicy");
@@ -89,7 +89,7 @@ final class PodTemplateRules {
     }
 
     /** Upstream names the labels and annotations of a template without {@code metadata}. */
-    static void metadata(Check template) {
+    public static void metadata(Check template) {
         MetadataRules.labels(template.at("labels").on(template.at("metadata").at("labels").value()));
         Check annotations = template.at("annotations").on(template.at("metadata").at("annotations").value());
         MetadataRules.annotations(annotations);
@@ -98,7 +98,7 @@ final class PodTemplateRules {
     }
 
     /** A number of pods, or a percentage; {@code percentLimit} 0 means any. */
-    static void intOrPercent(Check check, int percentLimit) {
+    public static void intOrPercent(Check check, int percentLimit) {
         if (!check.present()) {
             return;
         }
@@ -121,7 +121,7 @@ final class PodTemplateRules {
     }
 
     /** Whether a number or percentage is zero; so is a text that is neither. */
-    static boolean isZero(Check check) {
+    public static boolean isZero(Check check) {
         return check.value().isString() ? !check.text().matches("0*[1-9]\\d*%?") : check.number() == 0;
     }
 
@@ -130,7 +130,7 @@ final class PodTemplateRules {
      *
      * @param parts the counts of replicas in some state, none of which can be above {@code replicas}
      */
-    static void replicas(Check status, JsonNode before, String... parts) {
+    public static void replicas(Check status, JsonNode before, String... parts) {
         counts(status);
         for (String part : parts) {
             if (status.at(part).number() > status.at("replicas").number()) {
@@ -144,7 +144,7 @@ final class PodTemplateRules {
     }
 
     /** Collisions of names are never fewer than there were. */
-    static void collisions(Check status, JsonNode before) {
+    public static void collisions(Check status, JsonNode before) {
         Check collisions = status.at("collisionCount");
         if (before.hasNonNull("collisionCount") && collisions.number() < before.path("collisionCount").longValue(0)) {
             collisions.invalid("cannot be decremented");
@@ -152,14 +152,14 @@ final class PodTemplateRules {
     }
 
     /** What is said of a template, and to those who create an object with it of the object's name. */
-    static List<String> warnings(JsonNode object, @Nullable JsonNode old) {
+    public static List<String> warnings(JsonNode object, @Nullable JsonNode old) {
         List<String> texts = new ArrayList<>(old == null ? PodWarnings.ofName(object) : List.of());
         texts.addAll(templateWarnings(object, old, "spec", "template"));
         return texts;
     }
 
     /** What is said of the template at a path, unless the update changes nothing that counts: then it was said before. */
-    static List<String> templateWarnings(JsonNode object, @Nullable JsonNode old, String... path) {
+    public static List<String> templateWarnings(JsonNode object, @Nullable JsonNode old, String... path) {
         if (old != null && generation(object) == generation(old)) {
             return List.of();
         }
@@ -175,7 +175,7 @@ final class PodTemplateRules {
     }
 
     /** Every status count is at least zero. */
-    static void counts(Check status) {
+    public static void counts(Check status) {
         for (String field : status.value().propertyNames()) {
             if (status.at(field).value().isNumber()) {
                 status.at(field).min(0);
@@ -184,7 +184,7 @@ final class PodTemplateRules {
     }
 
     /** Gives a workload without labels the labels of its pod template. */
-    static void labelAsPods(ObjectNode workload, JsonNode labels) {
+    public static void labelAsPods(ObjectNode workload, JsonNode labels) {
         ObjectNode metadata = Defaults.object(workload, "metadata");
         if (metadata.path("labels").isEmpty() && !labels.isEmpty()) {
             metadata.set("labels", labels);

@@ -1,10 +1,10 @@
 package io.myriad.apiserver.kind;
 
 /** The strategy of PodTemplates. */
-final class PodTemplateStrategy {
+public final class PodTemplateStrategy {
     private PodTemplateStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().generation()
                 .defaults(object -> PodSpecDefaults.ofTemplate(Defaults.object(object, "template")))
                 .drops(object -> DisabledFields.dropFromPod(object.path("template")))

@@ -9,12 +9,12 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Names;
 
 /** Tolerations of pods. */
-final class PodTolerations {
+public final class PodTolerations {
     private static final List<String> EFFECTS = List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
 
     private PodTolerations() {}
 
-    static void validate(Check tolerations) {
+    public static void validate(Check tolerations) {
         tolerations.items(toleration -> {
             toleration.at("key").named(Names::qualifiedName);
             String operator = toleration.at("operator").text();

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Names;
 
 /** Warnings for valid pod specs that use deprecated or questionable fields. */
-final class PodWarnings {
+public final class PodWarnings {
     private static final Map<String, String> ANNOTATIONS = Map.of("scheduler.alpha.kubernetes.io/critical-pod",
             "non-functional in v1.16+; use the \"priorityClassName\" field instead",
             "security.alpha.kubernetes.io/sysctls", "non-functional in v1.11+; use the \"sysctls\" field instead",
@@ -37,7 +37,7 @@ final class PodWarnings {
     }
 
     /** The name of an object that gives its pods names made from its own. */
-    static List<String> ofName(JsonNode object) {
+    public static List<String> ofName(JsonNode object) {
         PodWarnings warnings = new PodWarnings();
         warnings.name("Pod names and hostnames",
                 Names.dns1123Label(object.path("metadata").path("name").stringValue("")));

@@ -3,14 +3,14 @@ package io.myriad.apiserver.kind;
 import java.util.Map;
 
 /** The strategy of PriorityClasses. */
-final class PriorityClassStrategy {
+public final class PriorityClassStrategy {
     private static final long USER_PRIORITY_LIMIT = 1_000_000_000;
     private static final Map<String, Long> SYSTEM_PRIORITIES = Map.of("system-node-critical", 2_000_001_000L,
             "system-cluster-critical", 2_000_000_000L);
 
     private PriorityClassStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain()
                 .defaults(object -> Defaults.optionalText(object, "preemptionPolicy", "PreemptLowerPriority"))
                 // Upstream gives it a generation, and never counts on.

@@ -8,7 +8,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates the probes and the lifecycle hooks of containers. */
-final class ProbeValidation {
+public final class ProbeValidation {
     private static final String NOT_ALLOWED = "may not be set for init containers without restartPolicy=Always";
 
     private ProbeValidation() {}
@@ -84,7 +84,7 @@ final class ProbeValidation {
     }
 
     /** A port by number or name. */
-    static void port(Check port) {
+    public static void port(Check port) {
         JsonNode value = port.value();
         if (value.isString()) {
             port.matches(Names::portName);

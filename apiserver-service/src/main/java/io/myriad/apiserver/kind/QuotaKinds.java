@@ -12,7 +12,7 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** ResourceQuotas and LimitRanges. */
-final class QuotaKinds {
+public final class QuotaKinds {
     private static final List<Set<String>> CONFLICTING = List.of(Set.of("BestEffort", "NotBestEffort"),
             Set.of("Terminating", "NotTerminating"));
     private static final Set<String> ONLY_EXIST = Set.of("BestEffort", "NotBestEffort", "Terminating",
@@ -20,7 +20,7 @@ final class QuotaKinds {
 
     private QuotaKinds() {}
 
-    static Strategy resourceQuota() {
+    public static Strategy resourceQuota() {
         return DeclaredStrategy.withStatus().defaults(quota -> {
             Defaults.amounts(quota.path("spec"), "hard");
             Defaults.amounts(quota.path("status"), "hard", "used");
@@ -106,7 +106,7 @@ final class QuotaKinds {
         scopes(spec, expressions.at("scopeName"), expressions, scopes);
     }
 
-    static Strategy limitRange() {
+    public static Strategy limitRange() {
         return DeclaredStrategy.plain().createsOnUpdate().onCreate(range -> {
             ObjectNode metadata = Defaults.object(range, "metadata");
             Defaults.text(metadata, "name", UUID.randomUUID().toString());

@@ -3,8 +3,8 @@ package io.myriad.apiserver.kind;
 import java.util.Set;
 
 /** The resource names that a ResourceQuota supports. */
-final class QuotaResources {
-    static final Set<String> SCOPES = Set.of("Terminating", "NotTerminating", "BestEffort", "NotBestEffort",
+public final class QuotaResources {
+    public static final Set<String> SCOPES = Set.of("Terminating", "NotTerminating", "BestEffort", "NotBestEffort",
             "PriorityClass", "CrossNamespacePodAffinity", "VolumeAttributesClass");
     private static final Set<String> COUNTS = Set.of("pods", "services", "replicationcontrollers", "resourcequotas",
             "secrets", "configmaps", "persistentvolumeclaims", "services.nodeports", "services.loadbalancers");
@@ -17,13 +17,13 @@ final class QuotaResources {
 
     private QuotaResources() {}
 
-    static boolean isStandard(String name) {
+    public static boolean isStandard(String name) {
         return COUNTS.contains(name) || AMOUNTS.contains(name) || name.startsWith("hugepages-")
                 || name.startsWith("requests.hugepages-");
     }
 
     /** Whether a quota on the resource can be for some objects alone. */
-    static boolean fits(String scope, String resource) {
+    public static boolean fits(String scope, String resource) {
         return switch (scope) {
             case "Terminating", "NotTerminating", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity" ->
                 resource.equals("pods") || OF_PODS.contains(resource);
@@ -34,7 +34,7 @@ final class QuotaResources {
     }
 
     /** Whether the resource is counted in whole objects. */
-    static boolean isCount(String name) {
+    public static boolean isCount(String name) {
         return COUNTS.contains(name) || name.startsWith("count/");
     }
 }

@@ -10,12 +10,12 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** The strategies of Roles, ClusterRoles and their bindings. */
-final class RbacStrategies {
+public final class RbacStrategies {
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     private RbacStrategies() {}
 
-    static Strategy role(boolean cluster) {
+    public static Strategy role(boolean cluster) {
         return DeclaredStrategy.plain().named(NameRule.PATH_SEGMENT).createsOnUpdate().rules(check -> {
             check.at("rules").items(rule -> {
                 rule.at("verbs").required();
@@ -47,7 +47,7 @@ final class RbacStrategies {
         });
     }
 
-    static Strategy binding(boolean cluster) {
+    public static Strategy binding(boolean cluster) {
         return DeclaredStrategy.plain().named(NameRule.PATH_SEGMENT).createsOnUpdate().defaults(binding -> {
             Defaults.text(Defaults.object(binding, "roleRef"), "apiGroup", RBAC);
             for (JsonNode subject : binding.path("subjects")) {

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 
 /** Replica sets. */
-final class ReplicaSetStrategy implements Strategy {
+public final class ReplicaSetStrategy implements Strategy {
     @Override
     public void applyDefaults(ObjectNode object) {
         ObjectNode spec = Defaults.object(object, "spec");

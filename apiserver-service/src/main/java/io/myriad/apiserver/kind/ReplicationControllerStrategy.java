@@ -7,14 +7,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The strategy of ReplicationControllers. */
-final class ReplicationControllerStrategy {
+public final class ReplicationControllerStrategy {
     private ReplicationControllerStrategy() {}
 
     /**
      * Upstream labels a workload like its pods when it has no labels of its own. Both share them, so that the workload also gets
      * those that are added for its selector.
      */
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.withStatus().generation().named(NameRule.FINAL_SUBDOMAIN).defaults(object -> {
             ObjectNode spec = Defaults.object(object, "spec");
             PodSpecDefaults.ofTemplate(spec.path("template"));

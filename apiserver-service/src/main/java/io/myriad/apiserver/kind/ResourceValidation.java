@@ -11,20 +11,20 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** Validates resource requests and limits. */
-final class ResourceValidation {
+public final class ResourceValidation {
     private static final Set<String> OF_CONTAINERS = Set.of("cpu", "memory", "ephemeral-storage");
     private static final String HUGE_PAGES = "hugepages-";
 
     private ResourceValidation() {}
 
-    static void container(Check resources, Set<String> claims) {
+    public static void container(Check resources, Set<String> claims) {
         if (resources.present()) {
             requirements(resources, claims, ResourceValidation::name);
         }
     }
 
     /** @param naming what holds for the name of a resource; the error is at its amount */
-    static void requirements(Check resources, Set<String> claims, BiConsumer<Check, String> naming) {
+    public static void requirements(Check resources, Set<String> claims, BiConsumer<Check, String> naming) {
         for (String list : new String[]{"limits", "requests"}) {
             amounts(resources.at(list), naming);
         }
@@ -34,7 +34,7 @@ final class ResourceValidation {
     }
 
     /** Amounts of what containers can have. */
-    static void amounts(Check amounts) {
+    public static void amounts(Check amounts) {
         amounts(amounts, ResourceValidation::name);
     }
 
@@ -81,7 +81,7 @@ final class ResourceValidation {
     }
 
     /** The name of something that containers ask for. */
-    static void name(Check quantity, String name) {
+    public static void name(Check quantity, String name) {
         List<String> problems = Names.qualifiedName(name);
         problems.forEach(message -> quantity.invalidKey(name, message));
         if (name.indexOf('/') < 0 && !OF_CONTAINERS.contains(name) && !name.startsWith(HUGE_PAGES)) {
@@ -95,7 +95,7 @@ final class ResourceValidation {
     }
 
     /** The name of something that is limited, whatever it is. */
-    static void anyName(Check quantity, String name) {
+    public static void anyName(Check quantity, String name) {
         List<String> problems = Names.qualifiedName(name);
         problems.forEach(message -> quantity.fresh().invalidKey(name, message));
         if (problems.isEmpty() && name.indexOf('/') < 0 && !OF_CONTAINERS.contains(name) && !isStandard(name)
@@ -111,7 +111,7 @@ final class ResourceValidation {
     }
 
     /** An amount fits its resource: extended ones are whole. */
-    static void amount(Check place, String name) {
+    public static void amount(Check place, String name) {
         Check check = place.fresh().quantity();
         Quantity quantity = check.parsed();
         boolean whole = isExtended(name) || isStandard(name) && !name.equals("storage");
@@ -130,7 +130,7 @@ final class ResourceValidation {
     }
 
     /** Whether a resource is counted in whole units that are not shared beyond their number. */
-    static boolean isExtended(String name) {
+    public static boolean isExtended(String name) {
         int slash = name.indexOf('/');
         return slash > 0 && !name.substring(0, slash).endsWith("kubernetes.io") && !name.startsWith("requests.");
     }
@@ -171,7 +171,7 @@ final class ResourceValidation {
     }
 
     /** Whether a quantity is a whole number. */
-    static boolean isWhole(Quantity quantity) {
+    public static boolean isWhole(Quantity quantity) {
         return quantity.amount().remainder(BigDecimal.ONE).signum() == 0;
     }
 }

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Names;
 
 /** The strategy of RuntimeClasses. */
-final class RuntimeClassStrategy {
+public final class RuntimeClassStrategy {
     private RuntimeClassStrategy() {}
 
-    static Strategy create() {
+    public static Strategy create() {
         return DeclaredStrategy.plain().conditionalUpdates().rules(check -> {
             Check handler = check.at("handler");
             handler.required().named(Names::dns1123Label);

@@ -9,7 +9,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates the scheduling constraints of pods: node selectors, affinity, topology spread, and gates. */
-final class SchedulingValidation {
+public final class SchedulingValidation {
     static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
@@ -39,7 +39,7 @@ final class SchedulingValidation {
     }
 
     /** A {@code NodeSelector}, which persistent volumes have too. */
-    static void nodeSelector(Check selector) {
+    public static void nodeSelector(Check selector) {
         selector.at("nodeSelectorTerms").required("must have at least one node selector term")
                 .items(term -> {
                     nodeSelectorTerm(term);

@@ -14,7 +14,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates services and their updates. */
-final class ServiceValidation {
+public final class ServiceValidation {
     private static final String ONCE = "may not change once set";
     private static final String BALANCED_ONLY = "may only be used when `type` is 'LoadBalancer'";
     private static final String TOPOLOGY_MODE = "service.kubernetes.io/topology-mode";
@@ -27,7 +27,7 @@ final class ServiceValidation {
     private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
     /** @param old the service that is replaced, or null for a new one */
-    static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old) {
+    public static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         Check check = Check.of(service, errors);
         Check spec = check.at("spec");
@@ -282,7 +282,7 @@ final class ServiceValidation {
         });
     }
 
-    static void hostName(Check name) {
+    public static void hostName(Check name) {
         name.named(Names::dns1123Subdomain);
         if (Addresses.parse(name.text()) != null) {
             name.fresh().invalid("must be a DNS name, not an IP address");

@@ -14,7 +14,7 @@ import io.myriad.api.FieldError;
  * Certificate signing requests. Their spec never changes; who made one is written by admission. The status belongs to
  * the signer, but for the decision, which only the approval subresource takes.
  */
-final class SigningRequestStrategy implements Strategy {
+public final class SigningRequestStrategy implements Strategy {
     private static final Set<String> USAGES = Set.of("signing", "digital signature", "content commitment",
             "key encipherment", "key agreement", "data encipherment", "cert sign", "crl sign", "encipher only",
             "decipher only", "any", "server auth", "client auth", "code signing", "email protection", "s/mime",
@@ -23,7 +23,7 @@ final class SigningRequestStrategy implements Strategy {
 
     private final InstantSource clock;
 
-    SigningRequestStrategy(InstantSource clock) {
+    public SigningRequestStrategy(InstantSource clock) {
         this.clock = clock;
     }
 

@@ -13,7 +13,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Stateful sets. */
-final class StatefulSetStrategy implements Strategy {
+public final class StatefulSetStrategy implements Strategy {
     private static final String[] IMMUTABLE = {"selector", "serviceName", "podManagementPolicy"};
 
     @Override

@@ -13,7 +13,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** The kinds of the storage group. */
-final class StorageKinds {
+public final class StorageKinds {
     private static final long TOKEN_SECONDS_MIN = 600;
     private static final long TOKEN_SECONDS_MAX = 1L << 32;
     private static final long UPDATE_SECONDS_MIN = 10;
@@ -24,7 +24,7 @@ final class StorageKinds {
 
     private StorageKinds() {}
 
-    static Strategy storageClass() {
+    public static Strategy storageClass() {
         return DeclaredStrategy.plain().defaults(object -> {
             Defaults.optionalText(object, "reclaimPolicy", "Delete");
             Defaults.optionalText(object, "volumeBindingMode", "Immediate");
@@ -93,7 +93,7 @@ final class StorageKinds {
         return texts;
     }
 
-    static Strategy csiDriver() {
+    public static Strategy csiDriver() {
         return DeclaredStrategy.plain().conditionalUpdates().defaults(driver -> {
             ObjectNode spec = Defaults.object(driver, "spec");
             Defaults.flag(spec, "attachRequired", true);
@@ -158,7 +158,7 @@ final class StorageKinds {
                                                 + " to prevent possible logging of tokens in volume attributes"));
     }
 
-    static Strategy csiNode() {
+    public static Strategy csiNode() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check drivers = check.at("spec").at("drivers");
             drivers.items(driver -> {
@@ -206,7 +206,7 @@ final class StorageKinds {
         return TreeComparison.same(first, second);
     }
 
-    static Strategy storageCapacity() {
+    public static Strategy storageCapacity() {
         return DeclaredStrategy.plain().conditionalUpdates().rules(check -> {
             check.at("storageClassName").plain().matches(Names::dns1123Subdomain);
             check.at("capacity").quantity();
@@ -217,7 +217,7 @@ final class StorageKinds {
         }).warns(object -> DeprecatedNodeLabels.ofSelector("nodeTopology", object.path("nodeTopology")));
     }
 
-    static Strategy attachment() {
+    public static Strategy attachment() {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check spec = check.at("spec");
             VolumeSources.driverName(spec.at("attacher").required());
@@ -246,7 +246,7 @@ final class StorageKinds {
                 });
     }
 
-    static Strategy attributesClass() {
+    public static Strategy attributesClass() {
         return DeclaredStrategy.plain().rules(check -> {
             provisioner(check.at("driverName"));
             parameters(check.at("parameters").required("must contain at least one key/value pair"));

@@ -7,10 +7,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compares decoded objects as upstream compares its structs: missing, null and empty values are equal. */
-final class TreeComparison {
+public final class TreeComparison {
     private TreeComparison() {}
 
-    static boolean same(JsonNode one, JsonNode other) {
+    public static boolean same(JsonNode one, JsonNode other) {
         JsonNode first = pruned(one);
         JsonNode second = pruned(other);
         return nothing(first) || nothing(second) ? nothing(first) && nothing(second) : first.equals(second);

@@ -18,7 +18,7 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** PersistentVolumes and PersistentVolumeClaims. */
-final class VolumeKinds {
+public final class VolumeKinds {
     private static final Set<String> MOUNTED_WITH_OPTIONS = Set.of("gcePersistentDisk", "awsElasticBlockStore",
             "glusterfs", "nfs", "rbd", "quobyte", "iscsi", "cinder", "cephfs", "azureFile", "vsphereVolume",
             "azureDisk", "photonPersistentDisk");
@@ -35,7 +35,7 @@ final class VolumeKinds {
 
     private VolumeKinds() {}
 
-    static Strategy claim() {
+    public static Strategy claim() {
         return DeclaredStrategy.withStatus().defaults(claim -> {
             Defaults.optionalText(Defaults.object(claim, "spec"), "volumeMode", "Filesystem");
             Defaults.text(Defaults.object(claim, "status"), "phase", "Pending");
@@ -172,7 +172,7 @@ final class VolumeKinds {
         }
     }
 
-    static Strategy volume(InstantSource clock) {
+    public static Strategy volume(InstantSource clock) {
         return DeclaredStrategy.withStatus().defaults(volume -> {
             ObjectNode spec = Defaults.object(volume, "spec");
             Defaults.text(spec, "persistentVolumeReclaimPolicy", "Retain");
@@ -242,7 +242,7 @@ final class VolumeKinds {
     }
 
     /** A volume written into an attachment: of a CSI driver, and of no claim. */
-    static void inline(Check spec) {
+    public static void inline(Check spec) {
         for (String field : new String[]{"claimRef", "nodeAffinity"}) {
             if (spec.at(field).present()) {
                 spec.at(field).forbidden(NOT_INLINE);

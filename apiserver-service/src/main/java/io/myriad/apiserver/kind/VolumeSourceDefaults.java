@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Defaults of volume sources that pods and persistent volumes share: a table. */
-final class VolumeSourceDefaults {
+public final class VolumeSourceDefaults {
     /** @param orEmpty whether an empty text is replaced too; upstream keeps the others as pointers */
     private record Default(String source, String field, JsonNode value, boolean orEmpty) {}
 
@@ -31,7 +31,7 @@ final class VolumeSourceDefaults {
     }
 
     /** Fills in the sources of a volume, or of a persistent volume's spec. */
-    static void apply(ObjectNode volume) {
+    public static void apply(ObjectNode volume) {
         for (Default row : TABLE) {
             if (volume.path(row.source) instanceof ObjectNode source && (Defaults.absent(source, row.field)
                     || row.orEmpty && source.path(row.field).stringValue("x").isEmpty())) {

@@ -11,7 +11,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 
 /** Validates the volume sources that pods and persistent volumes have in common. */
-final class VolumeSources {
+public final class VolumeSources {
     private static final List<String> HOST_PATH_TYPES = List.of("", "BlockDevice", "CharDevice", "Directory",
             "DirectoryOrCreate", "File", "FileOrCreate", "Socket");
     private static final Pattern INITIATOR = Pattern
@@ -21,16 +21,16 @@ final class VolumeSources {
     private static final int TENANT_LIMIT = 64;
     private static final int PORTAL_LIMIT = 64;
 
-    static final String FLEX = "flexVolume";
+    public static final String FLEX = "flexVolume";
 
     /** Sources of pods' volumes, in the order in which upstream looks at them. */
-    static final List<String> OF_PODS = List.of("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk",
+    public static final List<String> OF_PODS = List.of("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk",
             "awsElasticBlockStore", "secret", "nfs", "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd",
             "cinder", "cephfs", "quobyte", "downwardAPI", "fc", "flexVolume", "configMap", "azureFile",
             "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO",
             "csi", "ephemeral", "image");
     /** Sources of persistent volumes, in the same way. */
-    static final List<String> PERSISTENT = List.of("hostPath", "gcePersistentDisk", "awsElasticBlockStore",
+    public static final List<String> PERSISTENT = List.of("hostPath", "gcePersistentDisk", "awsElasticBlockStore",
             "glusterfs", "flocker", "nfs", "rbd", "quobyte", "cephfs", "iscsi", "cinder", "fc", "flexVolume",
             "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk", "scaleIO", "local",
             "storageos", "csi");
@@ -56,7 +56,7 @@ final class VolumeSources {
      * The volume's only source, which is the first that it has of {@code order}; the others are forbidden. Null when there
      * is none.
      */
-    static @Nullable String only(Check volume, List<String> order) {
+    public static @Nullable String only(Check volume, List<String> order) {
         List<String> sources = order.stream().filter(field -> volume.at(field).present()).toList();
         if (sources.isEmpty()) {
             volume.fresh().add(FieldError.required(volume.path(), "must specify a volume type"));
@@ -81,7 +81,7 @@ final class VolumeSources {
      * @param persistent whether it is a persistent volume's, which lives in no namespace and so names those of secrets
      * @param volumeName the name of the volume
      */
-    static void validate(Check source, String kind, boolean persistent, String volumeName) {
+    public static void validate(Check source, String kind, boolean persistent, String volumeName) {
         for (String field : REQUIRED.getOrDefault(kind, List.of())) {
             source.at(field).required();
         }
@@ -244,20 +244,20 @@ final class VolumeSources {
     }
 
     /** The name of a CSI driver; whether there must be one is said elsewhere. */
-    static void driverName(Check name) {
+    public static void driverName(Check name) {
         if (name.text().length() > DRIVER_NAME_LIMIT) {
             name.fresh().add(FieldError.tooLong(name.path(), DRIVER_NAME_LIMIT));
         }
         name.named(text -> Names.dns1123Subdomain(text.toLowerCase(Locale.ROOT)));
     }
 
-    static void noBacksteps(Check path) {
+    public static void noBacksteps(Check path) {
         if (List.of(path.text().split("/")).contains("..")) {
             path.invalid("must not contain '..'");
         }
     }
 
-    static void descending(Check path) {
+    public static void descending(Check path) {
         if (path.text().startsWith("/")) {
             path.fresh().invalid("must be a relative path");
         }
@@ -265,7 +265,7 @@ final class VolumeSources {
     }
 
     /** A path inside a volume. */
-    static void inside(Check path) {
+    public static void inside(Check path) {
         descending(path);
         if (path.text().startsWith("..") && !path.text().startsWith("../")) {
             path.fresh().invalid("must not start with '..'");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Warnings for volumes of deprecated types, and for files that cover each other. */
-final class VolumeWarnings {
+public final class VolumeWarnings {
     private static final Map<String, String> DEPRECATED = Map.ofEntries(
             Map.entry("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
             Map.entry("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+"),
@@ -37,7 +37,7 @@ final class VolumeWarnings {
 
     private VolumeWarnings() {}
 
-    static List<String> of(String at, JsonNode volumes) {
+    public static List<String> of(String at, JsonNode volumes) {
         List<String> texts = new ArrayList<>();
         int index = 0;
         for (JsonNode volume : volumes) {
@@ -55,7 +55,7 @@ final class VolumeWarnings {
     }
 
     /** Warnings for amounts of bytes that are not whole. */
-    static List<String> fractions(String at, JsonNode resources, String... names) {
+    public static List<String> fractions(String at, JsonNode resources, String... names) {
         List<String> texts = new ArrayList<>();
         for (String list : new String[]{"limits", "requests"}) {
             texts.addAll(fractionsOf(at + "." + list, resources.path(list), names));
@@ -64,7 +64,7 @@ final class VolumeWarnings {
     }
 
     /** As {@link #fractions}, of one list. */
-    static List<String> fractionsOf(String at, JsonNode amounts, String... names) {
+    public static List<String> fractionsOf(String at, JsonNode amounts, String... names) {
         List<String> texts = new ArrayList<>();
         for (String name : names) {
             if (amounts.hasNonNull(name) && Check.quantity(amounts.path(name)).milliValue() % 1000 != 0) {

@@ -11,10 +11,10 @@ import io.myriad.api.value.Names;
 import io.myriad.cel.ExpressionScope;
 
 /** The strategies of mutating and validating webhook configurations. */
-final class WebhookStrategies {
+public final class WebhookStrategies {
     private WebhookStrategies() {}
 
-    static Strategy webhooks(boolean mutating) {
+    public static Strategy webhooks(boolean mutating) {
         return DeclaredStrategy.plain().generation().conditionalUpdates().defaults(object -> {
             for (JsonNode hook : object.path("webhooks")) {
                 if (hook instanceof ObjectNode webhook) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 
 /** Conversions of built-in kinds whose stored and served versions differ. */
-final class Conversions {
+public final class Conversions {
     /** Kinds whose versions differ in their name only: the same fields with the same numbers. */
     private static final Set<String> SAME_SHAPE = Set.of("ClusterTrustBundle.certificates.k8s.io",
             "DeviceTaintRule.resource.k8s.io", "StorageVersionMigration.storagemigration.k8s.io",
@@ -47,12 +47,12 @@ final class Conversions {
     }
 
     /** The conversion between two versions, or null where there is none. */
-    static @Nullable Conversion between(GroupVersionKind stored, GroupVersionKind served) {
+    public static @Nullable Conversion between(GroupVersionKind stored, GroupVersionKind served) {
         return TABLE.get(new Pair(stored, served));
     }
 
     /** Whether two versions of a kind have the same fields. */
-    static boolean sameShape(GroupVersionKind stored, GroupVersionKind served) {
+    public static boolean sameShape(GroupVersionKind stored, GroupVersionKind served) {
         return stored.group().equals(served.group()) && stored.kind().equals(served.kind())
                 && (SAME_SHAPE.contains(served.kind() + "." + served.group())
                         || SAME_VERSIONS.contains(served.apiVersion()));

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 
 /** Accessors for the {@code metadata} of a decoded object. Empty values are removed from it. */
-final class Metadata {
+public final class Metadata {
     private final ObjectNode node;
 
     private Metadata(ObjectNode node) {
@@ -20,16 +20,16 @@ final class Metadata {
     }
 
     /** The metadata of {@code object}, made if there is none. */
-    static Metadata of(ObjectNode object) {
+    public static Metadata of(ObjectNode object) {
         JsonNode metadata = object.get("metadata");
         return new Metadata(metadata instanceof ObjectNode present ? present : object.putObject("metadata"));
     }
 
-    ObjectNode node() {
+    public ObjectNode node() {
         return node;
     }
 
-    String name() {
+    public String name() {
         return text("name");
     }
 
@@ -41,7 +41,7 @@ final class Metadata {
         return text("generateName");
     }
 
-    String namespace() {
+    public String namespace() {
         return text("namespace");
     }
 
@@ -49,7 +49,7 @@ final class Metadata {
         text("namespace", namespace);
     }
 
-    String uid() {
+    public String uid() {
         return text("uid");
     }
 
@@ -57,15 +57,15 @@ final class Metadata {
         text("uid", uid);
     }
 
-    String resourceVersion() {
+    public String resourceVersion() {
         return text("resourceVersion");
     }
 
-    void resourceVersion(String version) {
+    public void resourceVersion(String version) {
         text("resourceVersion", version);
     }
 
-    long generation() {
+    public long generation() {
         return node.path("generation").longValue(0);
     }
 
@@ -77,7 +77,7 @@ final class Metadata {
         }
     }
 
-    boolean isDeleting() { return node.has("deletionTimestamp"); }
+    public boolean isDeleting() { return node.has("deletionTimestamp"); }
 
     @Nullable
     Instant deletionTimestamp() {

@@ -25,7 +25,7 @@ import io.myriad.api.patch.StrategicMergePatch;
 import io.myriad.apiserver.storage.StoredKind;
 
 /** Applies a patch of any of the four types to an object. */
-final class Patcher {
+public final class Patcher {
     private static final String MANAGED_FIELDS = "managedFields";
     private static final String SPEC = "spec";
     private static final String NO_JSON = "invalid JSON patch";
@@ -43,7 +43,7 @@ final class Patcher {
      * @return the change to make
      * @throws StatusException 400 when it is malformed
      */
-    Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force, WriteRequest request) {
+    public Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force, WriteRequest request) {
         return switch (type) {
             case JSON -> jsonPatch(patch, resource, request);
             case MERGE -> mergePatch(patch, resource, request);

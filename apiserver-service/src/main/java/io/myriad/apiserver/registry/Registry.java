@@ -51,7 +51,7 @@ public final class Registry {
         this.authorizer = authorizer;
     }
 
-    Writes writes() {
+    public Writes writes() {
         return writes;
     }
 
@@ -60,11 +60,11 @@ public final class Registry {
         return writes.admission();
     }
 
-    Updater updater() {
+    public Updater updater() {
         return updater;
     }
 
-    Patcher patcher() {
+    public Patcher patcher() {
         return patcher;
     }
 
@@ -104,7 +104,7 @@ public final class Registry {
     }
 
     /** The change that a PUT makes. */
-    Updater.Change replacement(ServedResource resource, ObjectNode sent, WriteRequest request) {
+    public Updater.Change replacement(ServedResource resource, ObjectNode sent, WriteRequest request) {
         Metadata metadata = Metadata.of(sent);
         Writes.matchNamespace(metadata, resource.resource().namespaced() ? request.namespace() : "");
         Writes.matchName(metadata, request.name());

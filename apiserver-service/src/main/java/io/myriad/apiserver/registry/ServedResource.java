@@ -114,7 +114,7 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
         return names;
     }
 
-    StatusException notFound(String name) {
+    public StatusException notFound(String name) {
         return new StatusException(Status.notFound(groupResource(), name));
     }
 }

@@ -21,15 +21,15 @@ import io.myriad.apiserver.storage.CachedObject;
  * and repeated on the current one only after a conflict, so that a typical update takes a single round trip to the
  * store.
  */
-final class Updater {
+public final class Updater {
     /** How often a change is made again because others write the same object, before the client gets the conflict. */
     private static final int MAX_ATTEMPTS = 32;
 
-    static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
+    public static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
             + " and try again";
 
     /** Makes the new object. */
-    interface Change {
+    public interface Change {
         /**
          * @param existing the current object, not to be changed; null when there is none and one may be created
          * @return the new object, defaulted, with its ownership recorded
@@ -45,29 +45,29 @@ final class Updater {
      * @param validate what is wrong with the result, beyond metadata
      * @param admitted what admission sees of the write
      */
-    record Scope(Strategy.Target target, Prepare prepare, Validate validate, Admitted admitted) {
+    public record Scope(Strategy.Target target, Prepare prepare, Validate validate, Admitted admitted) {
         /** A write whose objects are admitted as they are. */
-        Scope(Strategy.Target target, Prepare prepare, Validate validate) {
+        public Scope(Strategy.Target target, Prepare prepare, Validate validate) {
             this(target, prepare, validate, (write, admission) -> admission.accept(write));
         }
 
         /** Takes over what may not be changed. */
-        interface Prepare {
+        public interface Prepare {
             void apply(ObjectNode object, ObjectNode old);
         }
 
         /** Finds what is wrong. */
-        interface Validate {
+        public interface Validate {
             List<FieldError> apply(ObjectNode object, ObjectNode old);
         }
 
         /** Shows admission the write, or the part that it is about, and takes over what admission changed. */
-        interface Admitted {
+        public interface Admitted {
             void show(AdmissionPlugin.Attributes write, Consumer<AdmissionPlugin.Attributes> admission);
         }
 
         /** The write that the strategy knows. */
-        static Scope of(ServedResource resource, Strategy.Target target) {
+        public static Scope of(ServedResource resource, Strategy.Target target) {
             return new Scope(target, (object, old) -> resource.strategy().prepareForUpdate(target, object, old),
                     (object, old) -> resource.strategy().validateUpdate(target, object, old));
         }
@@ -92,7 +92,7 @@ final class Updater {
      * @param change makes the new object from the current one; may be called several times
      * @param createCheck asked before an object is created that is not there; null when it may not be created
      */
-    Result update(ServedResource resource, Scope scope, Change change, WriteRequest request,
+    public Result update(ServedResource resource, Scope scope, Change change, WriteRequest request,
             @Nullable CreateCheck createCheck) {
         CachedObject current = resource.storage().get(request.namespace(), request.name(), "0");
         boolean fresh = false;

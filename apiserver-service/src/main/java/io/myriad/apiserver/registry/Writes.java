@@ -21,7 +21,7 @@ import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /** The dependencies and common steps of all writes: clock, randomness, admission, and managed fields. */
-final class Writes {
+public final class Writes {
     /** Letters of generated name suffixes: no vowels, so that no words appear, and nothing that is mistaken for another. */
     private static final String SUFFIX_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int SUFFIX_LENGTH = 5;
@@ -42,7 +42,7 @@ final class Writes {
         this.random = random;
     }
 
-    AdmissionChain admission() {
+    public AdmissionChain admission() {
         return admission;
     }
 
@@ -50,7 +50,7 @@ final class Writes {
         return ownership;
     }
 
-    Instant now() {
+    public Instant now() {
         return clock.instant();
     }
 
@@ -78,7 +78,7 @@ final class Writes {
      *
      * @param namespace the namespace of the path, empty for cluster-scoped resources
      */
-    static void matchNamespace(Metadata metadata, String namespace) {
+    public static void matchNamespace(Metadata metadata, String namespace) {
         if (namespace.isEmpty() || metadata.namespace().isEmpty()) {
             metadata.namespace(namespace);
         } else if (!metadata.namespace().equals(namespace)) {
@@ -88,7 +88,7 @@ final class Writes {
     }
 
     /** Refuses an object whose name is missing or is not the path's. */
-    static void matchName(Metadata metadata, String name) {
+    public static void matchName(Metadata metadata, String name) {
         if (metadata.name().isEmpty()) {
             throw new StatusException(Status.badRequest("name must be provided"));
         }

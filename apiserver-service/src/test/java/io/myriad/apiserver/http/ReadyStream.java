@@ -4,10 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 
 /** A stream whose client takes everything at once. Tests override what they look at. */
-class ReadyStream implements ResponseStream {
+public class ReadyStream implements ResponseStream {
     private final EventLoop loop;
 
-    ReadyStream(EventLoop loop) {
+    public ReadyStream(EventLoop loop) {
         this.loop = loop;
     }
 
