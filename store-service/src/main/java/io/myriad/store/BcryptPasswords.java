@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-import io.myriad.store.server.PasswordHashing;
+import io.myriad.store.server.auth.PasswordHashing;
 
 /** Hashes passwords with bcrypt, like etcd. */
 final class BcryptPasswords implements PasswordHashing {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.store.raft.Member;
-import io.myriad.store.server.FeatureGates;
+import io.myriad.store.server.options.FeatureGates;
 
 /**
  * The cluster that a member begins or joins.

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.raft.Member;
 import io.myriad.store.raft.MemberQuery;
-import io.myriad.store.server.Bootstrap;
-import io.myriad.store.server.InitialState;
-import io.myriad.store.server.Succession;
+import io.myriad.store.server.cluster.Bootstrap;
+import io.myriad.store.server.member.InitialState;
+import io.myriad.store.server.member.Succession;
 import io.myriad.store.state.Membership;
 
 /**

@@ -9,7 +9,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.myriad.management.PreparedService;
 import io.myriad.management.ServiceApplication;
 import io.myriad.store.failpoint.Failpoints;
-import io.myriad.store.server.StoreMember;
+import io.myriad.store.server.member.StoreMember;
 
 /** The store as a process of its own, or as a context among others. */
 public final class StoreApplication {

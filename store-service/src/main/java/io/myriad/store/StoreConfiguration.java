@@ -9,7 +9,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.support.GenericApplicationContext;
 
 import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.server.StoreMember;
+import io.myriad.store.server.member.StoreMember;
 
 /** Registers the store's beans and its health indicator. */
 final class StoreConfiguration {

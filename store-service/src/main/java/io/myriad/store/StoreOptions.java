@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.flags.FlagTable;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
-import io.myriad.store.server.ClientLimits;
-import io.myriad.store.server.FeatureGates;
-import io.myriad.store.server.MemberOptions;
+import io.myriad.store.server.options.ClientLimits;
+import io.myriad.store.server.options.FeatureGates;
+import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.value.ValueStoreOptions;
 
 /**

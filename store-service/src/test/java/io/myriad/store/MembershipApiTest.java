@@ -29,7 +29,7 @@ import io.myriad.store.api.MemberUpdateRequest;
 import io.myriad.store.api.MoveLeaderRequest;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.StatusRequest;
-import io.myriad.store.server.StoreMember;
+import io.myriad.store.server.member.StoreMember;
 import io.myriad.testing.Await;
 import io.myriad.testing.FreePorts;
 

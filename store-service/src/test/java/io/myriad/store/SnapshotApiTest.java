@@ -33,7 +33,7 @@ import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.SnapshotRequest;
 import io.myriad.store.api.SnapshotResponse;
 import io.myriad.store.api.auth.Permission;
-import io.myriad.store.server.InitialState;
+import io.myriad.store.server.member.InitialState;
 
 import static io.myriad.store.Requests.bytes;
 import static io.myriad.store.Requests.delete;

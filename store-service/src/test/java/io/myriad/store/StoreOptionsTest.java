@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
-import io.myriad.store.server.AutoCompaction;
-import io.myriad.store.server.CompactionPace;
-import io.myriad.store.server.CorruptionChecks;
-import io.myriad.store.server.TokenSettings;
+import io.myriad.store.server.options.AutoCompaction;
+import io.myriad.store.server.options.CompactionPace;
+import io.myriad.store.server.options.CorruptionChecks;
+import io.myriad.store.server.options.TokenSettings;
 import io.myriad.store.value.ValueStoreOptions;
 import io.myriad.testing.PinnedFlags;
 

@@ -20,7 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.LeaseGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
-import io.myriad.store.server.StoreMember;
+import io.myriad.store.server.member.StoreMember;
 import io.myriad.testing.FreePorts;
 
 /** A store in this process, on free ports, with a client. */

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.store.server.DrivenMember;
+import io.myriad.store.server.member.DrivenMember;
 import io.myriad.store.state.Operation;
 import io.myriad.store.state.OperationDecoder;
 import io.myriad.store.state.Reply;

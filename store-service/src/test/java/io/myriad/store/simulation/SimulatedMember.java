@@ -3,7 +3,7 @@ package io.myriad.store.simulation;
 import java.io.IOException;
 
 import io.myriad.store.page.SimulatedPages;
-import io.myriad.store.server.DrivenMember;
+import io.myriad.store.server.member.DrivenMember;
 
 /** A machine with a member on it: its disk outlives it. */
 final class SimulatedMember {

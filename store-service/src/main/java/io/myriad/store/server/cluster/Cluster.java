@@ -1,0 +1,214 @@
+package io.myriad.store.server.cluster;
+
+import io.myriad.store.api.Member;
+import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.api.ResponseHeader;
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.state.Membership;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * This member's view of the cluster. When the list of members changes, it updates the Raft configuration, peer
+ * addresses and members file, and stops this member if it was removed.
+ */
+public final class Cluster {
+
+    /** Why a removed member stops; etcd's text. */
+    static final String REMOVED_TEXT = "the member has been permanently removed from the cluster";
+
+    /**
+     * How often, in ticks, a member asks the others whether it was removed; at every tick if it is not in the list. Also
+     * with a leader, because that may have been removed too.
+     */
+    private static final int ASKING_TICKS = 8;
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+    private final long clusterId;
+    private final long self;
+    private final JRaftLog log;
+    private final @Nullable PeerTransport peers;
+    private final Supplier<Membership> state;
+    private final MembersFile file;
+    private final Consumer<String> end;
+    private final Consumer<Membership> begin;
+    private final Membership last;
+    private volatile @Nullable Membership seen;
+    private volatile boolean learner;
+    private volatile boolean removed;
+    private int ticks;
+
+    /**
+     * @param last the members known before this process started
+     * @param state the members according to the log
+     * @param begin proposes the initial members
+     * @param end called once when this member was removed
+     */
+    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog log, @Nullable PeerTransport peers,
+            Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
+            throws IOException {
+        this.clusterId = bootstrap.clusterId();
+        this.self = bootstrap.self().id();
+        this.last = last;
+        this.learner = last.isLearner(self);
+        this.log = log;
+        this.peers = peers;
+        this.state = state;
+        this.file = file;
+        this.begin = begin;
+        this.end = end;
+        if (!file.read().known()) {
+            file.write(last);
+        }
+        locate(last);
+    }
+
+    /** The members as of the applied index, or the initial ones before the log has any. */
+    public Membership current() {
+        Membership current = state.get();
+        return current.known() ? current : current.begin(last.list());
+    }
+
+    /** Whether the members are in the log, so that they can be changed. */
+    boolean isKnown() {
+        return state.get().known();
+    }
+
+    /** Whether this member is a learner; checked for each client request. */
+    public boolean isLearner() { return learner; }
+
+    /** Whether a member is connected. */
+    boolean isConnected(long id) {
+        return id == self || peers != null && peers.isConnected(id);
+    }
+
+    /** Whether other members could reach this one. */
+    boolean canGrow() {
+        return peers != null;
+    }
+
+    /** Handles changes of the list of members. Called by the apply thread. */
+    public void onApplied() {
+        Membership now = state.get();
+        if (now == seen || !now.known()) {
+            return;
+        }
+        seen = now;
+        // A new member replays entries from before it was added, and a removed one keeps its last role.
+        if (now.get(self) != null) {
+            learner = now.isLearner(self);
+        }
+        locate(now);
+        try {
+            file.write(now);
+        } catch (IOException e) {
+            LOG.error("Failed to save cluster members: {}", e.toString());
+        }
+        Thread.ofVirtual().name("store-members").start(this::follow);
+    }
+
+    private void locate(Membership membership) {
+        if (peers == null) {
+            return;
+        }
+        for (Member member : membership.list()) {
+            if (member.getID() != self && member.getPeerURLsCount() > 0) {
+                URI url = URI.create(member.getPeerURLs(0));
+                peers.locate(member.getID(), InetSocketAddress.createUnresolved(url.getHost(), url.getPort()));
+            }
+        }
+    }
+
+    /** To be called every few 100 ms. */
+    public void doWork() {
+        if (!log.leadership().local()) {
+            log.group().watchLeader();
+        }
+        if (ticks++ % ASKING_TICKS == 0 || state.get().removed().contains(self)) {
+            askWhetherRemoved();
+        }
+        if (log.leadership().local() && log.group().isChanging()) {
+            // JRaft 1.4 checks whether a new voter has caught up only when it acknowledges an entry. This one changes nothing.
+            begin.accept(last);
+        }
+        follow();
+    }
+
+    /** On the leader: updates the Raft configuration to match the members. */
+    private void follow() {
+        if (!log.leadership().local()) {
+            return;
+        }
+        Membership now = state.get();
+        if (!now.known()) {
+            begin.accept(last);
+        } else {
+            log.group().follow(ids(now.voters()), ids(now.learners()), this::isConnected, this::follow);
+        }
+    }
+
+    private static List<Long> ids(List<Member> members) {
+        return members.stream().map(Member::getID).toList();
+    }
+
+    /**
+     * A removed member must not stop as soon as the list says so: the configuration change that follows needs the votes of
+     * the previous voters, with two members that of the removed one. The leader knows when it is committed.
+     */
+    private void askWhetherRemoved() {
+        byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
+        for (Member member : current().list()) {
+            if (member.getID() != self) {
+                log.ask(member.getID(), PeerRequests.REMOVED, request, answer -> {
+                    if (answer != null && answer.length == 1 && answer[0] == 1) {
+                        removed();
+                    }
+                });
+            }
+        }
+    }
+
+    private synchronized void removed() {
+        if (removed) {
+            return;
+        }
+        removed = true;
+        LOG.error("{}; remove its data directory before adding it again", REMOVED_TEXT);
+        try {
+            // Other members may have reported it before the change reached this member's log.
+            file.write(current().without(self));
+        } catch (IOException e) {
+            LOG.error("Failed to save cluster members: {}", e.toString());
+        }
+        Thread.ofVirtual().name("store-removed").start(() -> end.accept(REMOVED_TEXT));
+    }
+
+    /** Handles {@code StoreMember.REMOVED}: whether a member was removed and its vote is no longer needed. */
+    public byte[] answerWhetherRemoved(byte[] request) {
+        boolean out = false;
+        if (request.length == Long.BYTES && log.leadership().local()) {
+            long id = ByteBuffer.wrap(request).getLong();
+            out = state.get().removed().contains(id) && log.group().isWithout(id);
+        }
+        return new byte[]{(byte) (out ? 1 : 0)};
+    }
+
+    /** Handles {@link PeerTransport#MEMBERS}: the members, with the cluster ID in the header. */
+    public byte[] answerMembers() {
+        return MemberListResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setClusterId(clusterId).setMemberId(self))
+                .addAllMembers(current().list()).build().toByteArray();
+    }
+}

@@ -1,0 +1,58 @@
+package io.myriad.store.server.consensus;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Truncates the log to the last checkpoint when the store has been idle for a while. Otherwise the log is truncated by
+ * number of entries, which a few large values do not reach.
+ */
+public final class IdleLog {
+
+    /** Smaller logs are not truncated. */
+    static final long WORTHWHILE_BYTES = 16L << 20;
+    /** How often it is looked at. */
+    static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
+    /** Amount written in that time by an idle cluster, in which a thousand nodes renew their leases. */
+    static final long IDLE_BYTES = 8L << 20;
+
+    private final LongSupplier fileBytes;
+    private final LongSupplier allWrittenBytes;
+    private final BooleanSupplier needed;
+    private final Runnable release;
+    private final LongSupplier nanoTime;
+    private long lookedNanos;
+    private long writtenBytes;
+
+    /**
+     * @param fileBytes what the log's files take
+     * @param allWrittenBytes what was ever written to them
+     * @param needed whether another member may be better off with the log than with the state
+     * @param release writes a snapshot and truncates the log before it
+     */
+    public IdleLog(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed, Runnable release,
+            LongSupplier nanoTime) {
+        this.fileBytes = fileBytes;
+        this.allWrittenBytes = allWrittenBytes;
+        this.needed = needed;
+        this.release = release;
+        this.nanoTime = nanoTime;
+        this.lookedNanos = nanoTime.getAsLong();
+    }
+
+    /** To be called several times a second. */
+    public void doWork() {
+        long now = nanoTime.getAsLong();
+        if (now - lookedNanos < INTERVAL_NANOS) {
+            return;
+        }
+        lookedNanos = now;
+        long before = writtenBytes;
+        writtenBytes = allWrittenBytes.getAsLong();
+        if (writtenBytes - before < IDLE_BYTES && fileBytes.getAsLong() >= WORTHWHILE_BYTES
+                && !needed.getAsBoolean()) {
+            release.run();
+        }
+    }
+}

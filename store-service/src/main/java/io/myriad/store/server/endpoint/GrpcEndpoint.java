@@ -1,0 +1,202 @@
+package io.myriad.store.server.endpoint;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.myriad.store.grpc.GrpcServer;
+import io.myriad.store.grpc.GrpcSettings;
+import io.myriad.store.server.admin.AuthService;
+import io.myriad.store.server.admin.ClusterService;
+import io.myriad.store.server.admin.MaintenanceService;
+import io.myriad.store.server.auth.JwtTokens;
+import io.myriad.store.server.auth.PasswordHashing;
+import io.myriad.store.server.auth.SimpleTokens;
+import io.myriad.store.server.auth.Tokens;
+import io.myriad.store.server.concurrency.BlockingCalls;
+import io.myriad.store.server.concurrency.ElectionService;
+import io.myriad.store.server.concurrency.LockService;
+import io.myriad.store.server.gateway.JsonGateway;
+import io.myriad.store.server.kv.KvService;
+import io.myriad.store.server.kv.LeaseService;
+import io.myriad.store.server.member.StoreMember;
+import io.myriad.store.server.member.StoreMetrics;
+import io.myriad.store.server.options.ClientLimits;
+import io.myriad.store.server.options.RequestLimits;
+import io.myriad.store.server.options.TokenSettings;
+import io.myriad.store.server.rpc.Identities;
+import io.myriad.store.server.rpc.LearnerCalls;
+import io.myriad.store.server.watch.WatchService;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.EventExecutor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * The gRPC servers of a member: one for each listen URL, on shared event loops. Each also has an in-process server
+ * named {@code HOST:PORT} for clients in the same JVM, without socket, TLS or HTTP/2.
+ */
+public final class GrpcEndpoint implements AutoCloseable {
+
+    private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
+    private static final int MAX_HEADER_BYTES = 64 * 1024;
+    private static final long SHUTDOWN_GRACE_MILLIS = 500;
+
+    private final EventLoopGroup loops;
+    private final List<Channel> servers = new ArrayList<>();
+    private final List<Channel> pages = new ArrayList<>();
+    private final List<Server> inProcess = new ArrayList<>();
+    private final ClientConnections connections;
+    private final ManagedChannel gateway;
+    private final HealthStatusManager health = new HealthStatusManager();
+
+    /** What is served at an address. */
+    public enum Serving {
+        /** gRPC, the HTTP pages and the API as JSON. */
+        ALL,
+        GRPC,
+        /** The HTTP pages and the API as JSON. */
+        HTTP,
+        PAGES
+    }
+
+    /**
+     * An address to listen on.
+     *
+     * @param ssl null: plaintext
+     * @param plaintextToo whether clients may choose, with their first byte
+     */
+    public record Listen(InetSocketAddress address, Serving serving, @Nullable SslContext ssl, boolean plaintextToo) {
+        boolean hasGrpc() {
+            return serving == Serving.ALL || serving == Serving.GRPC;
+        }
+    }
+
+    /**
+     * Begins to serve.
+     *
+     * @param listens where to serve what
+     * @param limits what clients may take
+     * @param passwords how passwords are hashed
+     */
+    public GrpcEndpoint(StoreMember member, StoreMetrics metrics, List<Listen> listens, int eventLoops,
+            ClientLimits limits, PasswordHashing passwords) throws IOException {
+        loops = new MultiThreadIoEventLoopGroup(eventLoops,
+                Thread.ofPlatform().name("store-loop-", 0).daemon().factory(), NioIoHandler.newFactory());
+        Tokens tokens = switch (member.options().tokens()) {
+            case TokenSettings.Simple simple -> new SimpleTokens(simple.ttlMillis(), System::currentTimeMillis);
+            case TokenSettings.Jwt jwt -> JwtTokens.open(jwt, System::currentTimeMillis);
+        };
+        Identities identities = new Identities(member.machine()::auth, tokens,
+                member.options().clientCertificates());
+        LearnerCalls learnerCalls = new LearnerCalls(member.cluster()::isLearner);
+        BlockingCalls waiting = new BlockingCalls(member, tokens);
+        List<ServerServiceDefinition> services = List.of(new KvService(member, this::currentLoop).definition(),
+                new WatchService(member, tokens).definition(),
+                new LeaseService(member, tokens, this::currentLoop).definition(),
+                new ClusterService(member).definition(),
+                new MaintenanceService(member, this::currentLoop).definition(),
+                new AuthService(member, tokens, passwords, this::currentLoop).definition(),
+                new LockService(waiting).definition(), new ElectionService(waiting).definition(),
+                health.getHealthService().bindService()).stream()
+                .map(service -> ServerInterceptors.intercept(service, identities, learnerCalls)).toList();
+        connections = new ClientConnections(limits, metrics.registry());
+        String within = "store-gateway-" + UUID.randomUUID();
+        gateway = InProcessChannelBuilder.forName(within).directExecutor()
+                .maxInboundMessageSize(Integer.MAX_VALUE).build();
+        HttpEndpoint http = new HttpEndpoint(member, metrics, connections, new JsonGateway(gateway));
+        try {
+            inProcess.add(inProcess(within, services, member, metrics));
+            GrpcServer grpc = new GrpcServer(services, settings(member, limits), metrics.tracer());
+            for (Listen listen : listens) {
+                Channel server = bind(listen, new Listener(listen, grpc, http, connections));
+                if (listen.hasGrpc()) {
+                    servers.add(server);
+                    inProcess.add(inProcess(listen.address().getHostString() + ":" + portOf(server), services, member,
+                            metrics));
+                } else {
+                    pages.add(server);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static GrpcSettings settings(StoreMember member, ClientLimits limits) {
+        return new GrpcSettings(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES,
+                MAX_HEADER_BYTES,
+                FLOW_CONTROL_WINDOW_BYTES, limits.maxCalls(), limits.maxResets(), ClientLimits.RESET_WINDOW_SECONDS,
+                limits.pingMillis(), SHUTDOWN_GRACE_MILLIS);
+    }
+
+    private static Server inProcess(String name, List<ServerServiceDefinition> services, StoreMember member,
+            StoreMetrics metrics) throws IOException {
+        return InProcessServerBuilder.forName(name).directExecutor().addServices(services)
+                .maxInboundMessageSize(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES)
+                .addStreamTracerFactory(metrics.tracer()).build().start();
+    }
+
+    private Channel bind(Listen listen, Listener clients) throws IOException {
+        ChannelFuture bound = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
+                .childHandler(clients).bind(listen.address()).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("Failed to bind to address " + listen.address(), bound.cause());
+        }
+        return bound.channel();
+    }
+
+    private static int portOf(Channel channel) {
+        return ((InetSocketAddress) channel.localAddress()).getPort();
+    }
+
+    /** Ports without gRPC, in the order of the addresses. */
+    public List<Integer> httpPorts() {
+        return pages.stream().map(GrpcEndpoint::portOf).toList();
+    }
+
+    /** Ports with gRPC, in the order of the addresses. */
+    public List<Integer> ports() {
+        return servers.stream().map(GrpcEndpoint::portOf).toList();
+    }
+
+    private @Nullable Executor currentLoop() {
+        for (EventExecutor loop : loops) {
+            if (loop.inEventLoop()) {
+                return loop;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void close() {
+        health.enterTerminalState();
+        pages.forEach(Channel::close);
+        servers.forEach(Channel::close);
+        gateway.shutdownNow();
+        inProcess.forEach(Server::shutdownNow);
+        connections.close().awaitUninterruptibly(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        // A closed channel has its port until its loop ends, and the next server may want it at once.
+        loops.shutdownGracefully(0, SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,68 @@
+package io.myriad.store.server.endpoint;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.metrics.MetricRegistry;
+
+/** The checks of {@code /livez} and {@code /readyz}, run one after the other. Names and texts are those of etcd. */
+final class HealthChecks {
+
+    /** Tells what is wrong, null if nothing is; now or later. */
+    @FunctionalInterface
+    interface Check {
+        void run(Consumer<@Nullable String> problem);
+    }
+
+    /**
+     * What came out.
+     *
+     * @param details a line for each check
+     */
+    record Outcome(boolean healthy, String details) {}
+
+    private final String kind;
+    private final Map<String, Check> checks;
+    private final MetricRegistry.CounterFamily counts;
+
+    /** @param counts by kind, check and outcome */
+    HealthChecks(String kind, Map<String, Check> checks, MetricRegistry.CounterFamily counts) {
+        this.kind = kind;
+        this.checks = checks;
+        this.counts = counts;
+    }
+
+    Set<String> names() {
+        return checks.keySet();
+    }
+
+    /** Runs all checks but some. */
+    void run(List<String> excluded, Consumer<Outcome> outcome) {
+        next(checks.keySet().stream().filter(name -> !excluded.contains(name)).iterator(), true, new StringBuilder(),
+                outcome);
+    }
+
+    /** Runs one. */
+    void run(String name, Consumer<Outcome> outcome) {
+        next(List.of(name).iterator(), true, new StringBuilder(), outcome);
+    }
+
+    private void next(Iterator<String> names, boolean healthy, StringBuilder details, Consumer<Outcome> outcome) {
+        if (!names.hasNext()) {
+            outcome.accept(new Outcome(healthy, details.toString()));
+            return;
+        }
+        String name = names.next();
+        java.util.Objects.requireNonNull(checks.get(name)).run(problem -> {
+            counts.with("type=\"" + kind + "\",name=\"" + name + "\",status=\""
+                    + (problem == null ? "success" : "error") + "\"").increment();
+            details.append(problem == null ? "[+]" + name + " ok\n" : "[-]" + name + " failed: " + problem + "\n");
+            next(names, healthy && problem == null, details, outcome);
+        });
+    }
+}

@@ -1,0 +1,128 @@
+package io.myriad.store.server.maintenance;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the free disk space. A process whose log could not be written completely must restart, so writes are
+ * rejected while there still is space. In-flight writes and reads continue, deletes are still accepted, and
+ * checkpoints are still written because the log can be truncated after them. Writes resume when enough space is free;
+ * two thresholds avoid flapping.
+ */
+public final class DiskSpace {
+
+    /** Below this, writes that add data are rejected: several times the space for the next log file and all entries in flight. */
+    static final long RESERVED_BYTES = 32L << 20;
+    /** Below this, all writes are rejected. */
+    static final long LAST_BYTES = 8L << 20;
+    /** Below this, only deletes are accepted; above it also updates, so that clients can mark objects for deletion. */
+    static final long UPDATE_BYTES = 16L << 20;
+    /** From this on, all writes are accepted again. */
+    static final long ENOUGH_BYTES = 48L << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+
+    private final Path directory;
+    private final LongSupplier usableBytes;
+    private volatile boolean low;
+    private volatile boolean full;
+    private volatile boolean takesUpdates = true;
+
+    /**
+     * @param directory directory on the disk, for messages
+     * @param usableBytes free bytes on the disk; negative if unknown
+     */
+    public DiskSpace(Path directory, LongSupplier usableBytes) {
+        this.directory = directory;
+        this.usableBytes = usableBytes;
+    }
+
+    /** Free space of the file systems of the directories; the smallest counts. */
+    public static LongSupplier of(Path... directories) {
+        return () -> {
+            try {
+                long smallest = Long.MAX_VALUE;
+                for (Path directory : directories) {
+                    smallest = Math.min(smallest, Files.getFileStore(directory).getUsableSpace());
+                }
+                return smallest;
+            } catch (IOException e) {
+                return -1;
+            }
+        };
+    }
+
+    /** Measures the free space. To be called several times a second. */
+    public void measure() {
+        long usable = usableBytes.getAsLong();
+        if (usable < 0) {
+            return;
+        }
+        full = usable < LAST_BYTES;
+        takesUpdates = usable >= UPDATE_BYTES;
+        if (!low && usable < RESERVED_BYTES) {
+            low = true;
+            LOG.error(
+                    "Low disk space in {}: {} MiB available, accepting only deletes and small updates until {} MiB are available",
+                    directory,
+                    usable >> 20, ENOUGH_BYTES >> 20);
+        } else if (low && usable >= ENOUGH_BYTES) {
+            low = false;
+            LOG.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);
+        }
+    }
+
+    /** Whether to reject writes that add data. */
+    public boolean low() {
+        return low;
+    }
+
+    /** Whether to accept updates of about the same size while writes that add data are rejected. */
+    public boolean takesUpdates() {
+        return takesUpdates;
+    }
+
+    /** Whether to reject all writes. */
+    public boolean full() {
+        return full;
+    }
+
+    /**
+     * Throws if there is no space for a checkpoint of about this size. It may use reserved space, because the log can be
+     * truncated after it.
+     */
+    public void requireRoomToSave(long bytes) throws IOException {
+        require(bytes, LAST_BYTES);
+    }
+
+    /** Whether a file of about this size fits without using reserved space. */
+    public boolean hasRoomFor(long bytes) {
+        return isEnoughFor(bytes, RESERVED_BYTES, usableBytes.getAsLong());
+    }
+
+    /** Like {@link #hasRoomFor}, but throws an exception that says how much space is missing. */
+    public void requireRoomFor(long bytes) throws IOException {
+        require(bytes, RESERVED_BYTES);
+    }
+
+    private void require(long bytes, long left) throws IOException {
+        long usable = usableBytes.getAsLong();
+        if (!isEnoughFor(bytes, left, usable)) {
+            throw new IOException("not enough disk space in " + directory + ": about " + mebibytes(bytes + left)
+                    + " MiB needed, " + (usable >> 20) + " MiB available");
+        }
+    }
+
+    private static boolean isEnoughFor(long bytes, long left, long usable) {
+        return usable < 0 || usable - bytes >= left;
+    }
+
+    private static long mebibytes(long bytes) {
+        return (bytes + (1 << 20) - 1) >> 20;
+    }
+}

@@ -1,0 +1,123 @@
+package io.myriad.store.server.maintenance;
+
+import io.myriad.store.api.AlarmRequest;
+import io.myriad.store.api.AlarmType;
+import io.myriad.store.server.consensus.Proposer;
+import io.myriad.store.state.Alarms;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.Operation;
+import io.myriad.store.state.Reply;
+import io.myriad.store.state.StoreError;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * The storage quota: bytes of used pages, history included, not the length of the page file, which is defragmented
+ * continuously. The member that would exceed it rejects the operation and raises the NOSPACE alarm; then the whole
+ * cluster rejects writes that add data. Deletes, compactions and lease revocations always work, and the member disarms
+ * its alarm when there is space again.
+ *
+ * <p>In-flight operations are still applied, so usage can exceed the quota by as much as a member has in flight.
+ * Thread-safe.
+ */
+public final class SpaceQuota {
+
+    /** The alarm is disarmed below this percentage of the limit, to avoid flapping. */
+    static final int ROOM_PERCENT = 95;
+
+    /** Writes wait for a checkpoint above this percentage of the memory limit. */
+    static final int TIGHT_PERCENT = 85;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceQuota.class);
+
+    private final long limitBytes;
+    private final long memoryLimitBytes;
+    private final long memberId;
+    private final Alarms alarms;
+    private final Proposer proposer;
+    private final AtomicBoolean proposing = new AtomicBoolean();
+
+    /**
+     * @param limitBytes limit for the size on disk; negative: none
+     * @param memoryLimitBytes limit for the index and cached values in memory
+     */
+    public SpaceQuota(long limitBytes, long memoryLimitBytes, long memberId, Alarms alarms, Proposer proposer) {
+        this.limitBytes = limitBytes;
+        this.memoryLimitBytes = memoryLimitBytes;
+        this.memberId = memberId;
+        this.alarms = alarms;
+        this.proposer = proposer;
+    }
+
+    /** Whether memory is nearly full, so that writes should wait for a checkpoint, which frees memory, instead of failing. */
+    public boolean isMemoryTight(long memoryBytes) {
+        return memoryBytes >= memoryLimitBytes / 100 * TIGHT_PERCENT;
+    }
+
+    /** Whether the quota admits an operation. Those that only remove data are always admitted. */
+    public boolean admits(Command command, @Nullable Operation decoded, int payloadBytes, long usedBytes,
+            long memoryBytes) {
+        return !adds(command, decoded) || (limitBytes < 0 || usedBytes + payloadBytes <= limitBytes)
+                && memoryBytes + payloadBytes <= memoryLimitBytes;
+    }
+
+    /** Whether an operation may add data. */
+    public static boolean adds(Command command, @Nullable Operation decoded) {
+        return switch (command) {
+            case PUT, LEASE_GRANT -> true;
+            case TXN -> decoded == null || decoded.mayPut();
+            default -> false;
+        };
+    }
+
+    /** Rejects an operation after raising the alarm, so that the client can find out why. */
+    public void refuse(long memoryBytes, Consumer<Reply> completion) {
+        if (alarms.isRaised(Alarms.Type.NO_SPACE) || !propose(AlarmRequest.AlarmAction.ACTIVATE,
+                () -> completion.accept(StoreError.NO_SPACE))) {
+            completion.accept(StoreError.NO_SPACE);
+            return;
+        }
+        if (memoryBytes >= memoryLimitBytes / 100 * ROOM_PERCENT) {
+            LOG.warn(
+                    "Memory quota of {} MiB exceeded, rejecting writes that add data: compact the history or raise the heap size",
+                    memoryLimitBytes >> 20);
+        } else {
+            LOG.warn("Quota of {} bytes exceeded, rejecting writes that add data", limitBytes);
+        }
+    }
+
+    /** Disarms this member's alarm when there is space again. To be called several times a second. */
+    public void doWork(long usedBytes, long memoryBytes) {
+        if (!alarms.all().contains(new Alarms.Alarm(memberId, Alarms.Type.NO_SPACE, true))) {
+            return;
+        }
+        if ((limitBytes < 0 || usedBytes <= limitBytes / 100 * ROOM_PERCENT)
+                && memoryBytes <= memoryLimitBytes / 100 * ROOM_PERCENT) {
+            propose(AlarmRequest.AlarmAction.DEACTIVATE, () -> {});
+        }
+    }
+
+    /** False if another change of the alarm is in progress. */
+    private boolean propose(AlarmRequest.AlarmAction action, Runnable then) {
+        if (!proposing.compareAndSet(false, true)) {
+            return false;
+        }
+        byte[] request = AlarmRequest.newBuilder().setAction(action).setMemberID(memberId)
+                .setAlarm(AlarmType.NOSPACE).build().toByteArray();
+        proposer.propose(Command.MEMBER_ALARM, request, reply -> {
+            proposing.set(false);
+            if (reply instanceof StoreError error) {
+                LOG.warn("Failed to update NOSPACE alarm: {}", error.text());
+            } else if (action == AlarmRequest.AlarmAction.DEACTIVATE) {
+                LOG.info("Storage usage is below the quota again, accepting writes");
+            }
+            then.run();
+        });
+        return true;
+    }
+}

@@ -1,0 +1,37 @@
+package io.myriad.store.server.maintenance;
+
+import java.util.List;
+
+import io.myriad.store.mvcc.KeyVersion;
+import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.state.Operation;
+
+/**
+ * Recognizes operations that replace a value by one of about the same size. They are accepted when disk space is low:
+ * clients such as Kubernetes update an object before they delete it.
+ */
+public final class Updates {
+
+    /** How much longer a value may be than the previous one. */
+    private static final int MARK_BYTES = 1024;
+
+    private Updates() {}
+
+    /** Whether an operation puts nothing but keys that are there, with values that are hardly longer. */
+    public static boolean isUpdate(Operation operation, StoreView view) {
+        return switch (operation) {
+            case Operation.Put put -> {
+                KeyVersion before = view.get(put.key());
+                yield before != null && put.value().length() <= before.size() + MARK_BYTES;
+            }
+            case Operation.Txn txn -> areUpdates(txn.success(), view) && areUpdates(txn.failure(), view);
+            case Operation.Range range -> true;
+            case Operation.DeleteRange delete -> true;
+            case Operation.Empty empty -> true;
+        };
+    }
+
+    private static boolean areUpdates(List<Operation> operations, StoreView view) {
+        return operations.stream().allMatch(each -> isUpdate(each, view));
+    }
+}

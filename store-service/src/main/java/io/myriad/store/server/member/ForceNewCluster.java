@@ -1,0 +1,39 @@
+package io.myriad.store.server.member;
+
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.raft.ForceNewClusterLog;
+import io.myriad.store.raft.Member;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.ResponseHeader;
+import io.myriad.store.state.StateCheckpoint;
+import io.myriad.store.state.StoreMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/** Implements {@code --force-new-cluster}: makes a member the only one of its cluster, with all its data. */
+public final class ForceNewCluster {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForceNewCluster.class);
+
+    private ForceNewCluster() {}
+
+    /** Makes a member the only one of its cluster, before it is opened. It keeps its number and that of the cluster, and votes if it did not. */
+    public static void apply(Path raftDirectory, Member self) throws IOException {
+        StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
+        try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
+                InitialState.NO_VALUES, null)) {
+            MemberSnapshots snapshots = new MemberSnapshots(checkpoint, new DiskSpace(raftDirectory, () -> -1));
+            byte[] member = io.myriad.store.api.Member.newBuilder().setID(self.id()).addAllPeerURLs(self.peerUrls())
+                    .build().toByteArray();
+            ForceNewClusterLog.append(self.id(), raftDirectory, snapshots::appliedIndex, Command.FORCE_NEW_CLUSTER,
+                    member);
+        }
+        LOG.warn("Forced a new cluster with member {} as its only member",
+                Long.toHexString(self.id()));
+    }
+}

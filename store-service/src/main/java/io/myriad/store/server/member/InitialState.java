@@ -1,0 +1,64 @@
+package io.myriad.store.server.member;
+
+import io.myriad.store.disk.DurableFile;
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.raft.InitialLog;
+import io.myriad.store.raft.Member;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.ResponseHeader;
+import io.myriad.store.state.StateCheckpoint;
+import io.myriad.store.state.StoreMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+
+/** Creates the initial state of a member from an etcd snapshot ({@code --initial-snapshot}). */
+public final class InitialState {
+
+    /** No values are cached: they are not read here, and may exceed the memory. */
+    static final ValueBudget NO_VALUES = new ValueBudget(0, Long.MAX_VALUE);
+
+    private InitialState() {}
+
+    /**
+     * Makes the files of a member, forced to disk. They are of no use if it fails; the message says why.
+     *
+     * @param snapshot etcd's database
+     * @param raftDirectory where log and state are to be; there is none yet
+     * @param usableBytes how many bytes the disk of that directory has left, negative when that is not known
+     */
+    public static void make(Path snapshot, Path raftDirectory, List<Member> members, LongSupplier usableBytes)
+            throws IOException {
+        if (!Files.isRegularFile(snapshot)) {
+            throw new IOException("--initial-snapshot " + snapshot + ": no such file");
+        }
+        Files.createDirectories(raftDirectory);
+        DiskSpace disk = new DiskSpace(raftDirectory, usableBytes);
+        StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
+        try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
+                NO_VALUES, null)) {
+            restore(snapshot, checkpoint, disk);
+            InitialLog.create(raftDirectory, members,
+                    new MemberSnapshots(checkpoint, disk).capture(InitialLog.INDEX, InitialLog.TERM));
+        }
+        // JRaft does not sync the first files of the log.
+        try (Stream<Path> files = Files.walk(raftDirectory)) {
+            for (Path each : files.toList()) {
+                DurableFile.force(each);
+            }
+        }
+    }
+
+    private static void restore(Path snapshot, StateCheckpoint checkpoint, DiskSpace disk) throws IOException {
+        try {
+            checkpoint.restoreEtcd(snapshot, InitialLog.INDEX, disk::requireRoomFor);
+        } catch (IOException e) {
+            throw new IOException("--initial-snapshot " + snapshot + ": " + e.getMessage(), e);
+        }
+    }
+}

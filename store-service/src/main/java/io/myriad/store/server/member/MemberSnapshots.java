@@ -1,0 +1,108 @@
+package io.myriad.store.server.member;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.StateCheckpoint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * The content of Raft snapshots. The state itself is in the page file, so a snapshot contains only the applied index
+ * of the page file at that time. The full state is added when another member requests the snapshot.
+ *
+ * <p>Page file and snapshot are not written atomically, so the page file, or a full state exported later, may include
+ * more entries than the snapshot says. Both store their own applied index.
+ */
+final class MemberSnapshots {
+
+    private static final String MARK_FILE = "checkpoint";
+    private static final String STATE_FILE = "state";
+    private static final Logger LOG = LoggerFactory.getLogger(MemberSnapshots.class);
+
+    private final StateCheckpoint checkpoint;
+    private final DiskSpace disk;
+
+    MemberSnapshots(StateCheckpoint checkpoint, DiskSpace disk) {
+        this.checkpoint = checkpoint;
+        this.disk = disk;
+    }
+
+    /** Captures the state as of an applied index. Called by the apply thread. */
+    ReplicatedState.Snapshot capture(long index, long term) {
+        StateCheckpoint.Captured captured = checkpoint.capture(index, term);
+        return new ReplicatedState.Snapshot() {
+            @Override
+            public String[] write(Path directory) throws IOException {
+                disk.requireRoomToSave(captured.bytesToWrite());
+                captured.write();
+                Failpoint.RAFT_BEFORE_WAL_SAVE_SNAPSHOT.hit();
+                Files.write(directory.resolve(MARK_FILE), ByteBuffer.allocate(Long.BYTES).putLong(index).array(),
+                        StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE,
+                        StandardOpenOption.DSYNC);
+                LOG.info("Saved snapshot at index {}", index);
+                return new String[]{MARK_FILE, STATE_FILE};
+            }
+
+            @Override
+            public void close() {
+                captured.close();
+            }
+        };
+    }
+
+    /** Writes the full state for another member. Takes as long as reading the page file. */
+    synchronized void addFullState(Path directory) throws IOException {
+        Path file = directory.resolve(STATE_FILE);
+        if (!Files.exists(file)) {
+            disk.requireRoomFor(checkpoint.size().usedBytes());
+            checkpoint.export(file);
+        }
+    }
+
+    /** Loads the state of a snapshot, or a newer one, into the state machine and returns its applied index. */
+    long load(Path directory) throws IOException {
+        Path sent = newerState(directory);
+        if (sent == null) {
+            return checkpoint.restore();
+        }
+        Failpoint.RAFT_BEFORE_APPLY_SNAP.hit();
+        long applied = checkpoint.restore(sent);
+        Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
+        return applied;
+    }
+
+    /** The applied index that {@link #load} would return. */
+    long appliedIndex(Path directory) throws IOException {
+        Path sent = newerState(directory);
+        return sent == null ? checkpoint.appliedIndex() : StateCheckpoint.appliedIndex(sent);
+    }
+
+    /** The full state received from another member; null if the page file is as new. */
+    private @Nullable Path newerState(Path directory) throws IOException {
+        Path mark = directory.resolve(MARK_FILE);
+        if (!Files.exists(mark)) {
+            throw new IOException("unsupported snapshot format: it was written by a version without a page file");
+        }
+        long needed = ByteBuffer.wrap(Files.readAllBytes(mark)).getLong();
+        Path received = directory.resolve(STATE_FILE);
+        boolean sent = Files.exists(received);
+        // An empty page file has applied index 0, and so does the state before the first entry.
+        if (checkpoint.appliedIndex() >= needed && (needed > 0 || !sent)) {
+            return null;
+        }
+        if (sent) {
+            return received;
+        }
+        throw new IOException(checkpoint.path() + " has applied index " + checkpoint.appliedIndex()
+                + ", but the log starts after index " + needed);
+    }
+}

@@ -1,0 +1,148 @@
+package io.myriad.store.server.member;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.raft.ProposalBatcher;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.state.EtcdExport;
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.StoreMachine;
+
+/**
+ * Connects the Raft log to the member: committed entries go to the state machine, snapshots to the page file,
+ * leadership changes to the lease clock.
+ */
+final class MemberState implements ReplicatedState {
+
+    private final StoreMachine machine;
+    private final MemberSnapshots snapshots;
+    private final LeaseClock leaseClock;
+    private final LongSupplier nanoTime;
+    private final Runnable changed;
+    private final Consumer<String> failed;
+    /** The log may start to apply entries before {@link #open}. */
+    private final CountDownLatch opened = new CountDownLatch(1);
+    private volatile ProposalBatcher.@Nullable Applier applier;
+    /** Index of the last entry applied to the state machine. Used by the apply thread. */
+    private long appliedIndex;
+    private long appliedTerm;
+
+    /**
+     * @param changed called on the apply thread when a new state was published
+     * @param failed called on any thread with the reason when no more entries will be applied
+     */
+    MemberState(StoreMachine machine, MemberSnapshots snapshots, LeaseClock leaseClock, LongSupplier nanoTime,
+            Runnable changed, Consumer<String> failed) {
+        this.machine = machine;
+        this.snapshots = snapshots;
+        this.leaseClock = leaseClock;
+        this.nanoTime = nanoTime;
+        this.changed = changed;
+        this.failed = failed;
+    }
+
+    /** Starts to apply entries and to complete the proposals in them. */
+    void open(ProposalBatcher proposals) {
+        applier = proposals.new Applier(machine::apply);
+        opened.countDown();
+    }
+
+    boolean isOpen() { return applier != null; }
+
+    private ProposalBatcher.Applier applier() {
+        ProposalBatcher.Applier current = applier;
+        if (current == null) {
+            try {
+                opened.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            current = java.util.Objects.requireNonNull(applier);
+        }
+        return current;
+    }
+
+    /** Synchronized, like everything that changes or captures the state. */
+    @Override
+    public synchronized void apply(long index, long term, ByteBuffer entry) {
+        if (index > appliedIndex) {
+            applier().apply(term, entry);
+            appliedIndex = index;
+            appliedTerm = term;
+        }
+    }
+
+    /** Readers see the changes before the clients that made them get their replies. */
+    @Override
+    public void batchEnd() {
+        ProposalBatcher.Applier current = applier();
+        synchronized (this) {
+            Failpoint.BEFORE_WRITEBACK_BUF.hit();
+            machine.publish();
+            Failpoint.AFTER_WRITEBACK_BUF.hit();
+        }
+        changed.run();
+        current.complete();
+    }
+
+    /** Captures the state to be written as an etcd database. Any thread; blocks applying meanwhile. */
+    synchronized EtcdExport export(Membership members) {
+        return new EtcdExport(machine, appliedIndex, appliedTerm, members);
+    }
+
+    /** Removes a batch of compacted versions. Any thread; blocks applying meanwhile. */
+    boolean removeCompacted(int maxVersions) {
+        if (machine.versionsToRemove() == 0) {
+            return false;
+        }
+        synchronized (this) {
+            return machine.removeCompacted(maxVersions);
+        }
+    }
+
+    @Override
+    public synchronized Snapshot snapshot() {
+        return snapshots.capture(appliedIndex, appliedTerm);
+    }
+
+    @Override
+    public void addFullState(Path directory) throws IOException {
+        snapshots.addFullState(directory);
+    }
+
+    /** The state may include more entries than the snapshot says; they are not applied again. */
+    @Override
+    public synchronized void load(Path directory) throws IOException {
+        appliedIndex = snapshots.load(directory);
+        changed.run();
+    }
+
+    @Override
+    public boolean isRemoved(long memberId) {
+        return machine.membership().removed().contains(memberId);
+    }
+
+    @Override
+    public void leading(long term) {
+        leaseClock.lead(machine.leases().all(), term, nanoTime.getAsLong());
+    }
+
+    @Override
+    public void following() {
+        leaseClock.follow();
+    }
+
+    @Override
+    public void failed(String reason) {
+        failed.accept(reason);
+    }
+}

@@ -1,0 +1,555 @@
+package io.myriad.store.server.member;
+
+import io.myriad.metrics.HeapShare;
+import io.myriad.store.api.AlarmRequest;
+import io.myriad.store.api.AlarmType;
+import io.myriad.store.api.CompactionRequest;
+import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.lease.LeaseTable;
+import io.myriad.store.mvcc.Footprint;
+import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.mvcc.WatchAgent;
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.Member;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.raft.Proposal;
+import io.myriad.store.raft.ProposalBatcher;
+import io.myriad.store.server.cluster.Bootstrap;
+import io.myriad.store.server.cluster.Cluster;
+import io.myriad.store.server.cluster.ClusterChanges;
+import io.myriad.store.server.cluster.MembersFile;
+import io.myriad.store.server.consensus.IdleLog;
+import io.myriad.store.server.consensus.LeaderRequests;
+import io.myriad.store.server.consensus.LeadershipTransfer;
+import io.myriad.store.server.consensus.LinearizableReads;
+import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.server.lease.LeaderLeases;
+import io.myriad.store.server.lease.LeaseCalls;
+import io.myriad.store.server.lease.LeaseCheckpoints;
+import io.myriad.store.server.lease.LeaseExpiry;
+import io.myriad.store.server.maintenance.AutoCompactor;
+import io.myriad.store.server.maintenance.CompactionBatches;
+import io.myriad.store.server.maintenance.CorruptionCheck;
+import io.myriad.store.server.maintenance.Defragmentation;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.server.maintenance.SpaceQuota;
+import io.myriad.store.server.maintenance.Updates;
+import io.myriad.store.server.options.MemberOptions;
+import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.Alarms;
+import io.myriad.store.state.Authorized;
+import io.myriad.store.state.Caller;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.DatabaseSize;
+import io.myriad.store.state.EtcdExport;
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.Operation;
+import io.myriad.store.state.Reply;
+import io.myriad.store.state.ResponseHeader;
+import io.myriad.store.state.StateCheckpoint;
+import io.myriad.store.state.StoreError;
+import io.myriad.store.state.StoreMachine;
+import io.myriad.store.value.ExternalValues;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * A running member of the store: the Raft log, the state machine, watchers and the lease clock. The gRPC services are
+ * a thin layer on top of it.
+ */
+public final class StoreMember implements AutoCloseable {
+
+    /** The version of etcd that this store is compatible with. */
+    public static final String ETCD_VERSION = Versions.SERVER;
+
+    /** Threads for reads that would block an event loop too long, and the length of their queue. */
+    static final int READER_THREADS = 2;
+    static final int MAX_WAITING_READS = 10_000;
+
+    private static final long TICK_MILLIS = 250;
+    /** Name of the page file in the Raft directory. */
+    public static final String PAGE_FILE = "state.pages";
+    private static final Logger LOG = LoggerFactory.getLogger(StoreMember.class);
+
+    /** How long a small entry waits at most for those before it. */
+    private static final long BATCH_WINDOW_NANOS = 20_000_000L;
+
+    private final Bootstrap bootstrap;
+    private final MemberOptions options;
+    private final LongSupplier nanoTime = System::nanoTime;
+    private final LeaseClock leaseClock;
+    private final StoreMachine machine;
+    private final StateCheckpoint checkpoint;
+    private final MemberSnapshots snapshots;
+    private final Defragmentation defragmentation;
+    private final WatchAgent watches;
+    private final JRaftLog log;
+    private final ProposalBatcher proposals;
+    private final AutoCompactor compactor;
+    private final CompactionBatches compactions;
+    private final LeaderRequests leaderRequests;
+    private final LinearizableReads reads;
+    private final LeadershipTransfer transfer;
+    private final Cluster cluster;
+    private final ClusterChanges changes;
+    private final SpaceQuota quota;
+    private final MemberState state;
+    private final LeaseCalls leaseCalls;
+    private final LeaseExpiry expiry;
+    private final LeaseCheckpoints leaseCheckpoints;
+    private final ExecutorService readers;
+    private final CorruptionCheck corruption;
+    private final Thread ticker;
+    private final DiskSpace disk;
+    private final IdleLog idleLog;
+    private final CompletableFuture<String> failed = new CompletableFuture<>();
+    private final AtomicLong nextLeaseId;
+    private volatile @Nullable String failure;
+    private volatile boolean closed;
+
+    /**
+     * Opens the data directory's log, recovers the state and joins the cluster.
+     *
+     * @param transport transport to the other members; null if there will never be any
+     * @param values external value store; null: values are in the page file. Not closed by this member
+     * @param forceNanos receives the duration of each fsync of the log
+     */
+    public StoreMember(Bootstrap bootstrap, MemberOptions options, @Nullable PeerTransport transport,
+            @Nullable ExternalValues values, LongConsumer forceNanos)
+            throws IOException {
+        this.bootstrap = bootstrap;
+        this.options = options;
+        this.disk = new DiskSpace(bootstrap.raftDirectory(), bootstrap.usableBytes());
+        disk.measure();
+        this.leaseClock = new LeaseClock(options.leases().checkpointNanos());
+        ResponseHeader header = new ResponseHeader(bootstrap.clusterId(), bootstrap.self().id());
+        this.machine = new StoreMachine(header, leaseClock, nanoTime);
+        this.watches = new WatchAgent(machine::view, options.progressInterval().toNanos(), nanoTime, new Random());
+        this.checkpoint = new StateCheckpoint(bootstrap.raftDirectory().resolve(PAGE_FILE), machine,
+                new ValueBudget(options.space().valueCacheBytes(), HeapShare.STORE_STATE.bytes()), values);
+        this.snapshots = new MemberSnapshots(checkpoint, disk);
+        this.defragmentation = new Defragmentation(checkpoint, options.space().defragmentationBytesPerSecond());
+        this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));
+        this.nextLeaseId = new AtomicLong(
+                System.currentTimeMillis() << 20 & Long.MAX_VALUE ^ bootstrap.self().id() << 48 & Long.MAX_VALUE);
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(READER_THREADS, READER_THREADS, 10, TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING_READS),
+                Thread.ofPlatform().name("store-reader-", 0).daemon().factory());
+        pool.allowCoreThreadTimeOut(true);
+        this.readers = pool;
+        this.state = new MemberState(machine, snapshots, leaseClock, nanoTime, this::changed, this::cannotWrite);
+        try {
+            this.log = new JRaftLog(bootstrap.group(), bootstrap.self().id(),
+                    bootstrap.members().stream().map(Member::id).toList(), bootstrap.raftDirectory(),
+                    transport, options.raft(), forceNanos, state);
+        } catch (IOException | RuntimeException e) {
+            checkpoint.close();
+            throw e;
+        }
+        long requestTimeoutNanos = options.raft().timing().requestTimeoutNanos();
+        this.proposals = new ProposalBatcher(bootstrap.self().id(), System.currentTimeMillis() << 20, log,
+                BATCH_WINDOW_NANOS,
+                requestTimeoutNanos, nanoTime);
+        this.compactor = new AutoCompactor(options.compaction().automatic(), this::compact);
+        this.compactions = new CompactionBatches(state::removeCompacted, options.compaction().pace());
+        this.leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);
+        this.reads = new LinearizableReads(log, leaderRequests);
+        this.transfer = new LeadershipTransfer(log, requestTimeoutNanos, nanoTime);
+        this.quota = new SpaceQuota(options.space().quotaBytes(),
+                HeapShare.STORE_STATE.bytes() + HeapShare.STORE_UNSAVED.bytes(), bootstrap.self().id(),
+                machine.alarms(), this::propose);
+        this.leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
+        this.leaseCalls = new LeaseCalls(log, log::askLeader, leaderRequests,
+                new LeaderLeases(machine, leaseClock, log, reads, leaseCheckpoints, nanoTime));
+        this.expiry = new LeaseExpiry(leaseClock, log, nanoTime, this::propose);
+        this.cluster = new Cluster(bootstrap, bootstrap.known(), log, transport, machine::membership,
+                new MembersFile(bootstrap.raftDirectory()), this::beginCluster, this::end);
+        this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);
+        this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
+                () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
+                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.answer()), machine::view,
+                readers,
+                reads::await, this::raiseCorruption, nanoTime);
+        this.idleLog = new IdleLog(log::fileBytes, log::writtenBytes,
+                () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
+                nanoTime);
+        cluster.onApplied();
+        log.onPeerRequest(this::answerMember);
+        state.open(proposals);
+        if (failure != null) {
+            failed.complete(failure);
+        }
+        this.ticker = Thread.ofPlatform().name("store-ticker").daemon().unstarted(this::tick);
+        proposals.onFailure(e -> end("cannot propose writes: " + e));
+        proposals.start(() -> log.isWritingSnapshot() && quota.isMemoryTight(memoryBytes()));
+        watches.start();
+        ticker.start();
+        compactions.start();
+        defragmentation.start();
+    }
+
+    public Bootstrap bootstrap() {
+        return bootstrap;
+    }
+
+    public MemberOptions options() {
+        return options;
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public ClusterChanges changes() {
+        return changes;
+    }
+
+    public StoreMachine machine() {
+        return machine;
+    }
+
+    public JRaftLog log() {
+        return log;
+    }
+
+    public WatchAgent watches() {
+        return watches;
+    }
+
+    StateCheckpoint checkpoint() {
+        return checkpoint;
+    }
+
+    public CompactionBatches compactions() {
+        return compactions;
+    }
+
+    public Defragmentation defragmentation() {
+        return defragmentation;
+    }
+
+    /** Executor for reads that would block an event loop too long. */
+    public Executor readers() {
+        return readers;
+    }
+
+    public LeaseTable leases() {
+        return machine.leases();
+    }
+
+    public StoreView view() {
+        return machine.view();
+    }
+
+    public int pendingProposals() {
+        return proposals.pendingOperations();
+    }
+
+    /** Size of all versions, as of the last published change. */
+    public Footprint footprint() {
+        return machine.footprint();
+    }
+
+    /** Approximate size of the state in memory. */
+    public long memoryBytes() {
+        return footprint().memoryBytes(machine.savedBytes());
+    }
+
+    /** Total time that writes were delayed by a checkpoint because memory was nearly full. */
+    public long heldNanos() {
+        return proposals.heldNanos();
+    }
+
+    /** Why this member cannot write; null if it can. */
+    public @Nullable String failure() {
+        return failure != null ? failure : disk.low() ? "no disk space left in " + bootstrap.raftDirectory() : null;
+    }
+
+    /** Completes with the reason when this member has failed and must be restarted. */
+    public CompletableFuture<String> failed() {
+        return failed;
+    }
+
+    /** The latest term known from entries and elections. */
+    public long term() {
+        return log.term();
+    }
+
+    /** Number of failed proposals. */
+    public long failedProposals() {
+        return proposals.failedOperations();
+    }
+
+    /** Size of the state on disk. */
+    public DatabaseSize databaseSize() {
+        return checkpoint.size();
+    }
+
+    /**
+     * Publishes this member's name and client URLs to the cluster if they have changed. To be called when there is a
+     * leader.
+     *
+     * @param done called when this member has applied everything that was acknowledged before, so that the next one can be
+     *            stopped, or a learner promoted
+     */
+    public void publish(Runnable done) {
+        Failpoint.BEFORE_PUBLISHING.hit();
+        io.myriad.store.api.Member attributes = io.myriad.store.api.Member.newBuilder().setID(bootstrap.self().id())
+                .setName(bootstrap.self().name())
+                .addAllClientURLs(bootstrap.clientUrls()).build();
+        io.myriad.store.api.Member known = machine.membership().get(bootstrap.self().id());
+        if (known == null || !known.getName().equals(attributes.getName())
+                || !known.getClientURLsList().equals(attributes.getClientURLsList())) {
+            propose(Command.MEMBER_PUBLISH, attributes.toByteArray(), reply -> {
+                if (reply instanceof StoreError error) {
+                    LOG.warn("Failed to publish this member's client URLs: {}", error.text());
+                }
+                catchUp(done);
+            });
+        } else {
+            catchUp(done);
+        }
+    }
+
+    private void catchUp(Runnable done) {
+        awaitRead(error -> {
+            if (closed) {
+                return;
+            }
+            if (error == null) {
+                done.run();
+            } else {
+                catchUp(done);
+            }
+        });
+    }
+
+    /** Whether this member's vote counts. That of one that was just added does not until it has the log. */
+    public boolean isVoter() {
+        return log.group().isVoter(bootstrap.self().id());
+    }
+
+    /** Compares this member's data with that of the others before it serves clients, if enabled; throws if they differ. */
+    public void checkAtStart() throws IOException {
+        corruption.atStart();
+    }
+
+    private void raiseCorruption(long memberId) {
+        if (machine.alarms().all().stream()
+                .anyMatch(each -> each.memberId() == memberId && each.type() == Alarms.Type.CORRUPT)) {
+            return;
+        }
+        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarm(AlarmType.CORRUPT).setMemberID(memberId).build();
+        propose(Command.MEMBER_ALARM, request.toByteArray(), reply -> {
+            if (reply instanceof StoreError error) {
+                LOG.error("Failed to raise CORRUPT alarm for member {}: {}",
+                        Long.toHexString(memberId), error.text());
+            }
+        });
+    }
+
+    /** Captures the state to be written as an etcd database. Any thread; briefly blocks applying. */
+    public EtcdExport export() {
+        return state.export(cluster.current());
+    }
+
+    /** The disk of this member's directory. */
+    public DiskSpace disk() {
+        return disk;
+    }
+
+    private void beginCluster(Membership members) {
+        byte[] request = MemberListResponse.newBuilder().addAllMembers(members.list()).build().toByteArray();
+        propose(Command.MEMBERS_INITIAL, request, ignored -> {});
+    }
+
+    /** This member cannot go on, as when it was removed from the cluster. */
+    private void end(String reason) {
+        failure = reason;
+        failed.complete(reason);
+    }
+
+    /** A response's header field for the current revision. */
+    public byte[] header() {
+        return machine.header().field(view().revision(), term());
+    }
+
+    /** Proposes an operation on behalf of a client; {@code decoded} is the payload if it is a key operation. */
+    public void propose(Caller caller, Command command, byte[] payload, @Nullable Operation decoded,
+            Consumer<Reply> completion) {
+        propose(command, payload, decoded, caller, null, () -> false, completion);
+    }
+
+    /** Proposes an operation of the member itself. */
+    public void propose(Command command, byte[] payload, Consumer<Reply> completion) {
+        propose(command, payload, null, null, null, () -> false, completion);
+    }
+
+    /**
+     * Proposes an operation.
+     *
+     * @param caller the user whose permissions apply; null: the member itself
+     * @param origin runs the completion; null: any thread
+     * @param abandoned whether the client has disconnected; the operation is then dropped unless it was already sent
+     */
+    public void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
+            @Nullable Executor origin, BooleanSupplier abandoned, Consumer<Reply> completion) {
+        if (payload.length > options.requests().bytes()) {
+            completion.accept(StoreError.REQUEST_TOO_LARGE);
+        } else if (failure != null) {
+            completion.accept(StoreError.NO_SPACE);
+        } else if (disk.full() || disk.low() && SpaceQuota.adds(command, decoded)
+                && !(disk.takesUpdates() && decoded != null && Updates.isUpdate(decoded, view()))) {
+            completion.accept(StoreError.DISK_FULL);
+        } else if (!quota.admits(command, decoded, payload.length, databaseSize().usedBytes(),
+                memoryBytes())) {
+            quota.refuse(memoryBytes(), completion);
+        } else if (caller != null && machine.auth().enabled()) {
+            if (caller.name().isEmpty()) {
+                completion.accept(StoreError.USER_EMPTY);
+                return;
+            }
+            proposals.propose(new Proposal(Command.AUTHORIZED,
+                    new Authorized(caller, command, payload).toBytes(), decoded, origin, isUrgent(command), abandoned,
+                    completion));
+        } else {
+            proposals.propose(new Proposal(command, payload, decoded, origin, isUrgent(command), abandoned,
+                    completion));
+        }
+    }
+
+    /** Ending leases reduces the load on the cluster. */
+    private boolean isUrgent(Command command) {
+        return options.leases().endFirst() && (command == Command.LEASE_REVOKE || command == Command.LEASE_EXPIRE);
+    }
+
+    /** Calls back when a local read is linearizable, or with an error. */
+    public void awaitRead(Consumer<@Nullable StoreError> callback) {
+        reads.await(callback);
+    }
+
+    /** Transfers leadership; calls back when the member leads, or with an error. */
+    public void transferLeadership(long memberId, Consumer<@Nullable StoreError> callback) {
+        transfer.begin(memberId, callback);
+    }
+
+    /** Handles lease requests of clients. */
+    public LeaseCalls leaseCalls() {
+        return leaseCalls;
+    }
+
+    /** An ID for a lease whose client did not choose one. */
+    public long newLeaseId() {
+        long id = nextLeaseId.incrementAndGet() & Long.MAX_VALUE;
+        return id == 0 ? newLeaseId() : id;
+    }
+
+    /** Handles a request of another member; an empty response means failure. */
+    private void answerMember(byte request, byte[] body, Consumer<byte[]> answer) {
+        switch (request) {
+            case PeerRequests.MEMBERS -> answer.accept(cluster.answerMembers());
+            case PeerRequests.REMOVED -> answer.accept(cluster.answerWhetherRemoved(body));
+            case PeerRequests.APPLIED ->
+                answer.accept(ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
+            case PeerRequests.CHANGE -> changes.respond(body, answer);
+            case PeerRequests.CHECKSUM -> corruption.answer(body, answer);
+            default -> leaseCalls.respond(request, body, answer);
+        }
+    }
+
+    private void tick() {
+        while (!closed) {
+            try {
+                cluster.doWork();
+                Thread.sleep(TICK_MILLIS);
+                disk.measure();
+                compactor.doWork(log.leadership().local(), nanoTime.getAsLong(), view());
+                proposals.expire();
+                leaderRequests.doWork();
+                quota.doWork(databaseSize().usedBytes(), memoryBytes());
+                expiry.doWork();
+                leaseCheckpoints.doWork();
+                corruption.doWork(log.leadership().local());
+                idleLog.doWork();
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException | Error e) {
+                LOG.error("Periodic task failed", e);
+            }
+        }
+    }
+
+    /** The published state has changed. */
+    private void changed() {
+        watches.wake();
+        if (state.isOpen()) {
+            cluster.onApplied();
+        }
+    }
+
+    private void cannotWrite(String reason) {
+        failure = reason;
+        if (closed) {
+            return;
+        }
+        LOG.error("Member can no longer write: {}", reason);
+        if (!state.isOpen()) {
+            return; // the start fails and reports it
+        }
+        proposals.failAll(StoreError.NO_SPACE);
+        failed.complete(reason);
+    }
+
+    private void compact(long revision) {
+        byte[] request = CompactionRequest.newBuilder().setRevision(revision).build().toByteArray();
+        propose(Command.COMPACT, request, reply -> {
+            if (reply instanceof StoreError error && error != StoreError.COMPACTED) {
+                LOG.warn("Automatic compaction at revision {} failed: {}", revision, error.text());
+            } else {
+                LOG.info("Finished automatic compaction at revision {}", revision);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        ticker.interrupt();
+        proposals.close();
+        machine.endWaiting();
+        log.close();
+        compactions.close();
+        watches.close();
+        readers.shutdownNow();
+        defragmentation.close();
+        try {
+            checkpoint.close();
+        } catch (IOException e) {
+            LOG.warn("Failed to close page file: {}", e.toString());
+        }
+    }
+
+    /** Whether {@link #close} was called. */
+    public boolean isClosed() { return closed; }
+}

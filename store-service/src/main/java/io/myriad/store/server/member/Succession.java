@@ -1,0 +1,113 @@
+package io.myriad.store.server.member;
+
+import com.google.protobuf.MessageLite;
+import io.myriad.store.api.Member;
+import io.myriad.store.api.MemberAddRequest;
+import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.api.MemberRemoveRequest;
+import io.myriad.store.raft.MemberQuery;
+import io.myriad.store.server.cluster.ClusterChanges;
+import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.StoreError;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * Replaces a member that has lost its data by a new one at the same URLs, as {@code member remove} and {@code member
+ * add} do. It cannot go on under its ID: it may have acknowledged entries and given votes that it does not remember.
+ */
+public final class Succession {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
+    /** Enough for an election, in case the lost member was the leader. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long RETRY_MILLIS = 100;
+
+    private final List<String> urls;
+    private final @Nullable SslContext tls;
+    private MemberListResponse cluster;
+
+    private Succession(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls) {
+        this.cluster = cluster;
+        this.urls = urls;
+        this.tls = tls;
+    }
+
+    /**
+     * Makes a place for the new member, unless an earlier start has done so. Blocks.
+     *
+     * @param cluster the members of the running cluster
+     * @param urls the peer URLs of the lost member and of the new one
+     * @param tls what to connect to the others with; null: plaintext
+     * @return the members afterwards, the new one included
+     * @throws IOException with a message for the user if the cluster refuses
+     */
+    public static MemberListResponse begin(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls)
+            throws IOException, InterruptedException {
+        Succession succession = new Succession(cluster, urls, tls);
+        Member present = succession.present();
+        if (present != null && present.getClientURLsCount() > 0) {
+            LOG.warn("Member {} has lost its data, replacing it", Long.toHexString(present.getID()));
+            succession.change(Command.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(present.getID()).build());
+        }
+        if (succession.present() == null) {
+            succession.change(Command.MEMBER_ADD, MemberAddRequest.newBuilder().addAllPeerURLs(urls).build());
+        }
+        return succession.cluster;
+    }
+
+    private @Nullable Member present() {
+        return cluster.getMembersList().stream()
+                .filter(member -> Set.copyOf(member.getPeerURLsList()).equals(Set.copyOf(urls))).findFirst()
+                .orElse(null);
+    }
+
+    /** Asks one member after the other until the leader has made the change. */
+    private void change(Command command, MessageLite request) throws IOException, InterruptedException {
+        byte[] body = ClusterChanges.encode(command, request.toByteArray());
+        List<String> others = cluster.getMembersList().stream().flatMap(member -> member.getPeerURLsList().stream())
+                .filter(url -> !urls.contains(url)).toList();
+        long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+        while (true) {
+            StoreError reason = StoreError.NOT_LEADER;
+            for (String url : others) {
+                StoreError refusal = ask(url, body);
+                if (refusal == null) {
+                    return;
+                }
+                reason = refusal == StoreError.NOT_LEADER ? reason : refusal;
+            }
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IOException("the data directory is empty, and the cluster cannot replace this member: "
+                        + reason.text());
+            }
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /** Null if the change was made. */
+    private @Nullable StoreError ask(String url, byte[] body) throws InterruptedException {
+        URI uri = URI.create(url);
+        byte[] answer = MemberQuery.ask(cluster.getHeader().getClusterId(),
+                InetSocketAddress.createUnresolved(uri.getHost(), uri.getPort()), tls, PeerRequests.CHANGE, body);
+        StoreError[] refusal = {null};
+        ClusterChanges.receive(answer, (error, changed) -> {
+            refusal[0] = error;
+            if (error == null) {
+                cluster = cluster.toBuilder().clearMembers().addAllMembers(changed.getMembersList()).build();
+            }
+        });
+        return refusal[0];
+    }
+}

@@ -1,0 +1,41 @@
+package io.myriad.store.server.options;
+
+import java.time.Duration;
+
+import io.myriad.flags.Flags;
+import io.myriad.store.raft.ReplicationOptions;
+
+/**
+ * How a member works.
+ *
+ * @param raft how its log is replicated and kept
+ * @param reconfiguration which changes of the members are allowed
+ * @param requests how large requests may be
+ * @param space how much it may store
+ * @param compaction what history it keeps
+ * @param leases how leases end
+ * @param tokens what clients get for their passwords
+ * @param clientCertificates whether certificates of clients are checked, so that they say who a client is
+ * @param corruptionChecks when the members compare what they have
+ * @param progressInterval how often idle watchers are told the revision
+ */
+public record MemberOptions(ReplicationOptions raft, ReconfigurationOptions reconfiguration, RequestLimits requests,
+        SpaceOptions space, CompactionOptions compaction, LeaseOptions leases, TokenSettings tokens,
+        boolean clientCertificates, CorruptionChecks corruptionChecks, Duration progressInterval) {
+    private static final Duration SHORTEST_PROGRESS_INTERVAL = Duration.ofMillis(100);
+
+    /**
+     * As the flags say it.
+     *
+     * @param leaseCheckpointInterval after how long it is written down what leases have left, if a gate asks for that
+     */
+    public static MemberOptions of(Flags flags, FeatureGates gates, Duration leaseCheckpointInterval,
+            boolean clientCertificates) {
+        Duration progress = flags.duration("--watch-progress-notify-interval");
+        return new MemberOptions(ReplicationOptions.of(flags), ReconfigurationOptions.of(flags),
+                RequestLimits.of(flags),
+                SpaceOptions.of(flags), CompactionOptions.of(flags), LeaseOptions.of(gates, leaseCheckpointInterval),
+                TokenSettings.of(flags), clientCertificates, CorruptionChecks.of(flags, gates),
+                progress.compareTo(SHORTEST_PROGRESS_INTERVAL) < 0 ? SHORTEST_PROGRESS_INTERVAL : progress);
+    }
+}

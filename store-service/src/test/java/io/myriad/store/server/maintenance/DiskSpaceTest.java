@@ -1,0 +1,128 @@
+package io.myriad.store.server.maintenance;
+
+import com.google.protobuf.ByteString;
+import io.myriad.flags.FlagTable;
+import io.myriad.store.StoreApplication;
+import io.myriad.store.api.DeleteRangeRequest;
+import io.myriad.store.api.PutRequest;
+import io.myriad.store.api.RequestOp;
+import io.myriad.store.api.TxnRequest;
+import io.myriad.store.raft.Member;
+import io.myriad.store.server.cluster.Bootstrap;
+import io.myriad.store.server.member.StoreMember;
+import io.myriad.store.server.options.FeatureGates;
+import io.myriad.store.server.options.MemberOptions;
+import io.myriad.store.state.Caller;
+import io.myriad.store.state.Command;
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.OperationDecoder;
+import io.myriad.store.state.Reply;
+import io.myriad.store.state.StoreError;
+import io.myriad.testing.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A disk that fills up and is emptied again under a running member. */
+class DiskSpaceTest {
+    private final AtomicLong usable = new AtomicLong(1L << 40);
+
+    @Test
+    void changesItsMindOnlyAtItsLimits() {
+        DiskSpace disk = new DiskSpace(Path.of("data"), usable::get);
+        long[][] steps = {{DiskSpace.RESERVED_BYTES, 0}, {DiskSpace.RESERVED_BYTES - 1, 1},
+                {DiskSpace.RESERVED_BYTES, 1}, {DiskSpace.ENOUGH_BYTES - 1, 1}, {-1, 1}, {DiskSpace.ENOUGH_BYTES, 0},
+                {DiskSpace.ENOUGH_BYTES - 1, 0}, {-1, 0}, {0, 1}};
+        for (long[] step : steps) {
+            usable.set(step[0]);
+            disk.measure();
+            assertThat(disk.low()).as("%s bytes", step[0]).isEqualTo(step[1] == 1);
+        }
+        usable.set(DiskSpace.RESERVED_BYTES + 100);
+        assertThat(disk.hasRoomFor(100)).isTrue();
+        assertThat(disk.hasRoomFor(101)).isFalse();
+    }
+
+    private StoreMember member(Path directory) throws Exception {
+        List<Member> members = List.of(Member.initial("s", List.of("http://127.0.0.1:2380"), ""));
+        Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), members,
+                Membership.UNKNOWN, List.of(), directory, usable::get);
+        MemberOptions options = MemberOptions.of(
+                FlagTable.of(StoreApplication.class, "store", "").parse("--quota-backend-bytes=-1"),
+                FeatureGates.of(""), Duration.ZERO, false);
+        return new StoreMember(bootstrap, options, null, null, nanos -> {});
+    }
+
+    private static Reply put(StoreMember member, String key) throws Exception {
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        member.propose(Command.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build().toByteArray(),
+                answer::complete);
+        return answer.get(30, TimeUnit.SECONDS);
+    }
+
+    private static Reply change(StoreMember member, String key, int bytes) throws Exception {
+        byte[] request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        member.propose(Caller.NOBODY, Command.PUT, request, OperationDecoder.put(request), answer::complete);
+        return answer.get(30, TimeUnit.SECONDS);
+    }
+
+    /** As a client does that wants to delete only what it has seen. */
+    private static Reply remove(StoreMember member, String key) throws Exception {
+        byte[] request = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))))
+                .build().toByteArray();
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        member.propose(Caller.NOBODY, Command.TXN, request, OperationDecoder.txn(request), answer::complete);
+        return answer.get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void refusesWritesWhileTheDiskIsFullAndLosesNothing(@TempDir Path directory) throws Exception {
+        long revision;
+        try (StoreMember member = member(directory)) {
+            Await.until("there is a leader", () -> member.log().leadership().known());
+            assertThat(put(member, "before")).isNotInstanceOf(StoreError.class);
+            assertThat(put(member, "kept")).isNotInstanceOf(StoreError.class);
+            usable.set(DiskSpace.RESERVED_BYTES - 1);
+            Await.until("the member reports a failure", () -> member.failure() != null);
+            assertThat(member.failure()).isEqualTo("no disk space left in " + directory);
+            assertThat(put(member, "during")).isEqualTo(StoreError.DISK_FULL);
+            assertThat(remove(member, "before")).as("deletions make room").isNotInstanceOf(StoreError.class);
+            assertThat(change(member, "kept", 1000)).as("as a pod is marked").isNotInstanceOf(StoreError.class);
+            assertThat(change(member, "kept", 5000)).isEqualTo(StoreError.DISK_FULL);
+            assertThat(change(member, "during", 0)).isEqualTo(StoreError.DISK_FULL);
+            usable.set(DiskSpace.UPDATE_BYTES - 1);
+            Await.until("updates are rejected", () -> !member.disk().takesUpdates());
+            assertThat(change(member, "kept", 0)).isEqualTo(StoreError.DISK_FULL);
+            assertThat(remove(member, "kept")).isNotInstanceOf(StoreError.class);
+            usable.set(DiskSpace.LAST_BYTES - 1);
+            Await.until("the disk is full", () -> member.disk().full());
+            assertThat(remove(member, "before")).isEqualTo(StoreError.DISK_FULL);
+            CompletableFuture<Boolean> read = new CompletableFuture<>();
+            member.awaitRead(error -> read.complete(error == null));
+            assertThat(read.get(30, TimeUnit.SECONDS)).as("reads go on").isTrue();
+            usable.set(DiskSpace.ENOUGH_BYTES);
+            Await.until("the member has recovered", () -> member.failure() == null);
+            assertThat(put(member, "after")).isNotInstanceOf(StoreError.class);
+            revision = member.view().revision();
+        }
+        try (StoreMember member = member(directory)) {
+            long expected = revision;
+            Await.until("the log is replayed",
+                    () -> member.log().leadership().known() && member.view().revision() >= expected);
+            assertThat(member.view().revision()).isEqualTo(revision);
+        }
+    }
+}
