@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.http.InProcessTransport;
+import io.myriad.apiserver.http.transport.InProcessTransport;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.client.InProcessServers;
 import io.myriad.control.http.ServerConnection;

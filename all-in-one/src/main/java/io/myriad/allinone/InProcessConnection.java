@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 
-import io.myriad.apiserver.http.InProcessTransport;
+import io.myriad.apiserver.http.transport.InProcessTransport;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpReceiver;

@@ -68,7 +68,7 @@ import io.myriad.apiserver.flowcontrol.DefaultObjects;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
-import io.myriad.apiserver.http.RequestHeaderConfig;
+import io.myriad.apiserver.http.filter.RequestHeaderConfig;
 import io.myriad.apiserver.kind.ServiceStrategy;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.openapi.ApiDocuments;

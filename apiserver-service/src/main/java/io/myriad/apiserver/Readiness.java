@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.http.HealthChecks;
-import io.myriad.apiserver.http.HealthChecks.Where;
+import io.myriad.apiserver.http.endpoint.HealthChecks;
+import io.myriad.apiserver.http.endpoint.HealthChecks.Where;
 
 /** The lifecycle phase of the server, as reported by its health checks. */
 final class Readiness {

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.apiserver.allocation.AddressRange;
-import io.myriad.apiserver.http.ServerTls;
+import io.myriad.apiserver.http.transport.ServerTls;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.PemKeys;

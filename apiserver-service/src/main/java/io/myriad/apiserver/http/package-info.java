@@ -1,6 +1,6 @@
 /**
  * The HTTP server: connections, request filters, routing, content negotiation, and responses. {@link
- * io.myriad.apiserver.http.ApiFrontend} is the filter chain that every request passes.
+ * io.myriad.apiserver.http.filter.ApiFrontend} is the filter chain that every request passes.
  */
 @NullMarked
 package io.myriad.apiserver.http;

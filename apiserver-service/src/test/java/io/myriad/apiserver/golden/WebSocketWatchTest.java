@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.apiserver.http.RawConnection;
+import io.myriad.apiserver.http.transport.RawConnection;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,179 @@
+package io.myriad.apiserver.http.call;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.apiserver.audit.AuditRecord;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.EventLoop;
+import java.io.ByteArrayOutputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+
+
+/** Records the response to an audited request. */
+public final class AuditedResponse {
+    /** Of an answer that is written piece by piece; larger ones are recorded without their object. */
+    private static final int MAX_GATHERED_BYTES = 16 << 20;
+
+    private final AuditRecord record;
+    private final HttpCall call;
+    private final RequestAuditor auditor;
+    private final boolean watch;
+
+    AuditedResponse(AuditRecord record, HttpCall call, RequestAuditor auditor, boolean watch) {
+        this.record = record;
+        this.call = call;
+        this.auditor = auditor;
+        this.watch = watch;
+    }
+
+    public AuditRecord record() {
+        return record;
+    }
+
+    /** The whole answer has left. */
+    void whole(int code, byte[] body) {
+        boolean mayBeStatus = code >= 400 || call.method().equals("DELETE");
+        JsonNode tree = record.wantsResponse() || mayBeStatus ? tree(body) : null;
+        boolean status = tree != null && tree.path("kind").asString("").equals("Status");
+        if (record.wantsResponse()) {
+            record.answered(tree);
+        }
+        record.complete(code, status ? tree : null);
+    }
+
+    private @Nullable JsonNode tree(byte[] body) {
+        return auditor.tree(body, header("Content-Type"), header("Content-Encoding"));
+    }
+
+    private String header(String name) {
+        String value = call.responseHeaders().get(name);
+        return value == null ? "" : value;
+    }
+
+    /** The handler is done: what is not a watch has been answered, or never will be. */
+    public void handled() {
+        if (!watch) {
+            record.complete(call.answered() ? call.status() : 200, null);
+        }
+    }
+
+    /** The answer's stream, which tells when it ends. */
+    ResponseStream stream(int code, ResponseStream stream) {
+        if (watch) {
+            record.started(code);
+        }
+        return new Stream(code, stream);
+    }
+
+    private final class Stream implements ResponseStream {
+        private final int code;
+        private final ResponseStream stream;
+        private final AtomicBoolean ended = new AtomicBoolean();
+        private @Nullable ByteArrayOutputStream gathered = record.wantsResponse() && !watch
+                ? new ByteArrayOutputStream()
+                : null;
+
+        Stream(int code, ResponseStream stream) {
+            this.code = code;
+            this.stream = stream;
+        }
+
+        private void gather(ByteBuf data) {
+            ByteArrayOutputStream so = gathered;
+            if (so == null) {
+                return;
+            }
+            if (so.size() + data.readableBytes() > MAX_GATHERED_BYTES) {
+                gathered = null;
+                return;
+            }
+            byte[] piece = new byte[data.readableBytes()];
+            data.getBytes(data.readerIndex(), piece);
+            so.writeBytes(piece);
+        }
+
+        private void ended() {
+            if (ended.compareAndSet(false, true)) {
+                if (gathered != null) {
+                    record.answered(tree(gathered.toByteArray()));
+                }
+                record.complete(code, null);
+            }
+        }
+
+        @Override
+        public EventLoop loop() {
+            return stream.loop();
+        }
+
+        @Override
+        public boolean writable() {
+            return stream.writable();
+        }
+
+        @Override
+        public boolean closed() {
+            return stream.closed();
+        }
+
+        @Override
+        public boolean keepsPieces() {
+            return stream.keepsPieces();
+        }
+
+        @Override
+        public void write(ByteBuf data) {
+            gather(data);
+            stream.write(data);
+        }
+
+        @Override
+        public void write(ByteBuf data, Runnable sent) {
+            gather(data);
+            stream.write(data, sent);
+        }
+
+        @Override
+        public ByteBuf copy(ByteArraySink gathered) {
+            return stream.copy(gathered);
+        }
+
+        @Override
+        public void flush() {
+            stream.flush();
+        }
+
+        @Override
+        public void end() {
+            stream.end();
+            ended();
+        }
+
+        @Override
+        public void abort() {
+            stream.abort();
+            ended();
+        }
+
+        @Override
+        public Object connection() {
+            return stream.connection();
+        }
+
+        @Override
+        public void onWritable(Runnable action) {
+            stream.onWritable(action);
+        }
+
+        @Override
+        public void onClosed(Runnable action) {
+            stream.onClosed(() -> {
+                action.run();
+                ended();
+            });
+        }
+    }
+}

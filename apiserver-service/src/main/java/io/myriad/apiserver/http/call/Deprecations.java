@@ -1,0 +1,64 @@
+package io.myriad.apiserver.http.call;
+
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Resource;
+
+/** The served resources that are deprecated, and what their clients are told with every answer. */
+public final class Deprecations {
+    private static final Map<GroupVersionResource, String> TEXTS = Map.of(
+            new GroupVersionResource("", "v1", "endpoints"),
+            "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
+            new GroupVersionResource("", "v1", "componentstatuses"), "v1 ComponentStatus is deprecated in v1.19+");
+
+    /** The minor releases that deprecated versions which are off by default. */
+    private static final Map<String, Integer> VERSIONS = Map.of("admissionregistration.k8s.io/v1alpha1", 35,
+            "admissionregistration.k8s.io/v1beta1", 37, "certificates.k8s.io/v1beta1", 37,
+            "coordination.k8s.io/v1alpha2", 35, "coordination.k8s.io/v1beta1", 36, "resource.k8s.io/v1alpha3", 36,
+            "resource.k8s.io/v1beta1", 35, "resource.k8s.io/v1beta2", 36, "storagemigration.k8s.io/v1beta1", 37);
+    /** Since this release the warnings name the version to use. */
+    private static final int NAMES_REPLACEMENT = 37;
+    private static final int RELEASES_UNTIL_REMOVAL = 3;
+    /** Newer than the rest of their versions. */
+    private static final Set<GroupVersionResource> NOT_YET = Set.of(
+            new GroupVersionResource("resource.k8s.io", "v1beta2", "devicetaintrules"),
+            new GroupVersionResource("resource.k8s.io", "v1alpha3", "resourcepoolstatusrequests"));
+
+    private Deprecations() {}
+
+    /** Warns the client of a call about {@code resource}, if there is reason to. */
+    public static void warn(HttpCall call, Resource resource) {
+        String text = text(resource);
+        if (text != null) {
+            call.warnings().accept(text);
+        }
+    }
+
+    /** The release that will not serve it any more, empty if there is none yet; null if it is not deprecated. */
+    public static @Nullable String removed(Resource resource) {
+        if (text(resource) == null) {
+            return null;
+        }
+        Integer release = VERSIONS.get(resource.name().apiVersion());
+        return release == null ? "" : "1." + (release + RELEASES_UNTIL_REMOVAL);
+    }
+
+    static @Nullable String text(Resource resource) {
+        GroupVersionResource name = resource.name();
+        if (resource.level() == Resource.Level.STABLE || NOT_YET.contains(name)) {
+            return TEXTS.get(name);
+        }
+        Integer release = VERSIONS.get(name.apiVersion());
+        if (release == null) {
+            return null;
+        }
+        String kind = resource.kind().kind();
+        return name.apiVersion() + " " + kind + " is deprecated in v1." + release + "+, unavailable in v1."
+                + (release + RELEASES_UNTIL_REMOVAL) + "+"
+                + (release < NAMES_REPLACEMENT ? "" : "; use " + name.group() + "/v1 " + kind);
+    }
+}

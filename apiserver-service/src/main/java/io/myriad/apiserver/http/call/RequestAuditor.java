@@ -1,0 +1,97 @@
+package io.myriad.apiserver.http.call;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.api.codec.Envelope;
+import io.myriad.api.codec.ProtobufReader;
+import io.myriad.api.codec.YamlReader;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.audit.AuditRecord;
+import io.myriad.apiserver.audit.AuditTrail;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.authorization.Authorizer;
+
+/** Creates the audit record of a request, and decodes request and response bodies for it. */
+public final class RequestAuditor {
+    private final AuditTrail trail;
+    private final Schema schema;
+
+    public RequestAuditor(AuditTrail trail, Schema schema) {
+        this.trail = trail;
+        this.schema = schema;
+    }
+
+    /**
+     * A call arrived.
+     *
+     * @param user who sent it, or null when nobody knows
+     * @throws StatusException 500 when that cannot be recorded and has to be
+     */
+    public void begin(HttpCall call, RequestInfo info, @Nullable User user) {
+        Authorizer.Attributes request = info.attributes(user == null ? User.ANONYMOUS : user);
+        String id = String.valueOf(call.responseHeaders().get("Audit-Id"));
+        List<String> addresses = SourceAddresses.of(call.header("X-Forwarded-For"), call.header("X-Real-Ip"),
+                call.remoteAddress());
+        AuditRecord record = trail.begin(
+                new AuditTrail.Origin(id, call.target(), call.header("User-Agent"), addresses), user, request);
+        if (record == null) {
+            return;
+        }
+        if (user == null) {
+            record.refused(StatusTree.failure(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized")));
+            return;
+        }
+        if (!record.received()) {
+            throw new StatusException(Status.internal("failed to store audit event"));
+        }
+        // Whole objects are recorded by who reads them.
+        if (record.wantsRequest() && call.method().equals("PATCH") && call.body().length > 0) {
+            record.sent(tree(call.body(), call.header("Content-Type"), ""));
+        }
+        call.audit(new AuditedResponse(record, call, this, info.verb().equals("watch")));
+    }
+
+    /** A body as JSON, or null when it is none. */
+    @Nullable
+    JsonNode tree(byte[] body, String contentType, String encoding) {
+        try {
+            byte[] plain = body;
+            if (encoding.equals("gzip")) {
+                try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(body))) {
+                    plain = in.readAllBytes();
+                }
+            }
+            if (contentType.contains("protobuf")) {
+                return message(plain);
+            }
+            return contentType.contains("yaml") ? YamlReader.read(plain) : JsonMapper.shared().readTree(plain);
+        } catch (IOException | RuntimeException unreadable) {
+            return null;
+        }
+    }
+
+    private ObjectNode message(byte[] body) throws io.myriad.api.codec.MalformedException {
+        Envelope envelope = Envelope.parse(body);
+        ObjectNode object = JsonNodeFactory.instance.objectNode().put("kind", envelope.kind()).put("apiVersion",
+                envelope.apiVersion());
+        ObjectType type = schema.kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
+        if (type != null) {
+            object.setAll(ProtobufReader.read(body, envelope.offset(), envelope.length(), type));
+        }
+        return object;
+    }
+}

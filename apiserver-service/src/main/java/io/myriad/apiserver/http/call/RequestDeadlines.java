@@ -1,0 +1,96 @@
+package io.myriad.apiserver.http.call;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.value.GoDuration;
+
+/**
+ * Interrupts requests that exceed {@code --request-timeout}, or the shorter time that their client gives them. Requests are checked periodically, because a timer per
+ * request would cost as much as a small request.
+ */
+public final class RequestDeadlines implements AutoCloseable {
+    private static final long INTERVAL_MILLIS = 100;
+
+    private final long patienceNanos;
+    private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("request-deadlines").factory());
+
+    public RequestDeadlines(Duration patience) {
+        this.patienceNanos = patience.toNanos();
+        timer.scheduleWithFixedDelay(this::interruptLate, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** A request on its thread, until it is {@link #close closed}. */
+    public final class Running implements AutoCloseable {
+        private final Thread thread = Thread.currentThread();
+        private final long startNanos = System.nanoTime();
+        private final long limitNanos;
+        private boolean over;
+        private boolean late;
+
+        private Running(long limitNanos) {
+            this.limitNanos = limitNanos;
+        }
+
+        /** Whether its time was up before it was closed. */
+        public synchronized boolean isLate() { return late; }
+
+        private synchronized void interruptIfLate(long nowNanos) {
+            if (!over && !late && nowNanos - startNanos > limitNanos) {
+                late = true;
+                thread.interrupt();
+            }
+        }
+
+        /** From now on the thread is not interrupted any more. */
+        @Override
+        public synchronized void close() {
+            over = true;
+            running.remove(this);
+            if (late) {
+                // The thread's next task must not see the interrupt.
+                Thread.interrupted();
+            }
+        }
+    }
+
+    /**
+     * A request begins, on this thread.
+     *
+     * @param wanted what its client asks for as {@code timeout}, such as {@code 5s}, or empty
+     * @throws StatusException 400 if that is no duration
+     */
+    public Running begin(String wanted) {
+        long limitNanos = patienceNanos;
+        if (!wanted.isEmpty()) {
+            try {
+                long nanos = GoDuration.parse(wanted);
+                limitNanos = nanos > 0 ? Math.min(nanos, patienceNanos) : patienceNanos;
+            } catch (IllegalArgumentException malformed) {
+                throw new StatusException(Status.badRequest(
+                        "invalid timeout specified in the request URL - " + malformed.getMessage()));
+            }
+        }
+        Running one = new Running(limitNanos);
+        running.add(one);
+        return one;
+    }
+
+    private void interruptLate() {
+        long now = System.nanoTime();
+        running.forEach(one -> one.interruptIfLate(now));
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,220 @@
+package io.myriad.apiserver.http.call;
+
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * The opening of a WebSocket (RFC 6455, section 4.2) as upstream's server answers it: an origin has to be named and may be
+ * any; of subprotocols the client may offer one, which it gets whatever its name is. Beside it the client may put its
+ * token, as browsers' scripts can set no other header.
+ */
+public final class WebSocketHandshake {
+    private static final String TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
+    private static final String PROTOCOL = "Sec-WebSocket-Protocol";
+    private static final String VERSION = "13";
+    /** Protocols for streams of bytes. */
+    private static final Map<String, NettyStream.Form> BYTES = Map.of(
+            "binary.k8s.io", NettyStream.Form.BINARY_MESSAGES, "base64.binary.k8s.io",
+            NettyStream.Form.BASE64_MESSAGES);
+    /** RFC 6455, section 1.3. */
+    private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+    private WebSocketHandshake() {}
+
+    /** Whether the client asks for a WebSocket. */
+    public static boolean wanted(HttpCall call) {
+        return call.header("Upgrade").equalsIgnoreCase("websocket") && call.headers().getAll("Connection").stream()
+                .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
+    }
+
+    /**
+     * The bearer token among the subprotocols of a WebSocket, or null.
+     *
+     * @throws StatusException Unauthorized, when it cannot be read or stands alone
+     */
+    public static @Nullable String token(HttpCall call) {
+        if (!wanted(call)) {
+            return null;
+        }
+        List<String> offered = offered(call.headers());
+        List<String> tokens = offered.stream().filter(WebSocketHandshake::isToken).toList();
+        if (tokens.isEmpty()) {
+            return null;
+        }
+        if (tokens.size() > 1 || offered.size() == 1) {
+            throw unauthorized();
+        }
+        try {
+            byte[] token = Base64.getUrlDecoder().decode(tokens.getFirst().substring(TOKEN_PREFIX.length()));
+            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(token)).toString();
+            return text.isEmpty() ? null : text;
+        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+            throw unauthorized();
+        }
+    }
+
+    /** Removes bearer tokens from the subprotocols, whether or not they were used. */
+    public static void removeToken(HttpHeaders headers) {
+        if (headers.contains(PROTOCOL)) {
+            List<String> offered = offered(headers);
+            if (offered.removeIf(WebSocketHandshake::isToken)) {
+                headers.set(PROTOCOL, offered.isEmpty() ? List.of() : List.of(String.join(",", offered)));
+            }
+        }
+    }
+
+    private static StatusException unauthorized() {
+        return new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
+    }
+
+    private static boolean isToken(String protocol) {
+        return protocol.startsWith(TOKEN_PREFIX);
+    }
+
+    private static List<String> offered(HttpHeaders headers) {
+        List<String> protocols = new ArrayList<>();
+        for (String header : headers.getAll(PROTOCOL)) {
+            for (String protocol : header.split(",")) {
+                if (!protocol.isBlank()) {
+                    protocols.add(protocol.strip());
+                }
+            }
+        }
+        return protocols;
+    }
+
+    /**
+     * Opens a WebSocket for messages.
+     *
+     * @param text whether messages are text, else binary
+     * @return what is written to it, a message a piece; null when the client's wish was refused, which has been answered
+     */
+    public static @Nullable ResponseStream open(HttpCall call, boolean text) {
+        if (!valid(call)) {
+            return null;
+        }
+        if (!isOrigin(call.header("Origin"))) {
+            return refuse(call, 403, "");
+        }
+        List<String> protocols = offered(call.headers());
+        if (protocols.size() > 1) {
+            return refuse(call, 400, "");
+        }
+        return accept(call, protocols, text ? NettyStream.Form.TEXT_MESSAGES : NettyStream.Form.BINARY_MESSAGES);
+    }
+
+    /**
+     * Opens a WebSocket for a stream of bytes, such as a log. The client gets the first protocol that it offers and that
+     * is known, and names no origin. As upstream, the first message is empty.
+     *
+     * @return what the bytes are written to; null when the client's wish was refused, which has been answered
+     */
+    public static @Nullable ResponseStream openBytes(HttpCall call) {
+        if (!valid(call)) {
+            return null;
+        }
+        List<String> offered = offered(call.headers());
+        List<String> chosen = offered.stream().filter(BYTES::containsKey).limit(1).toList();
+        if (chosen.isEmpty() && !offered.isEmpty()) {
+            return refuse(call, 403, "");
+        }
+        ResponseStream stream = accept(call, chosen,
+                BYTES.getOrDefault(String.join("", chosen), NettyStream.Form.BINARY_MESSAGES));
+        stream.write(Unpooled.EMPTY_BUFFER);
+        stream.flush();
+        return stream;
+    }
+
+    /** The first subprotocol that the client offers and that fits, or null. */
+    public static @Nullable String find(HttpCall call, Predicate<String> fits) {
+        return wanted(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
+    }
+
+    /**
+     * Opens a WebSocket for binary messages in both directions.
+     *
+     * @param protocol one that the client offers
+     * @param messages takes what the client sends; each write is a message
+     * @return what the client gets, a message a piece; null when its wish was refused, which has been answered
+     */
+    public static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
+        return valid(call) ? call.dialogue(accepted(call, List.of(protocol)), messages) : null;
+    }
+
+    /** Whether the client speaks this version; if not, it has been told. */
+    private static boolean valid(HttpCall call) {
+        if (call.header("Sec-WebSocket-Key").isEmpty()) {
+            refuse(call, 400, "mismatch challenge/response");
+            return false;
+        }
+        if (!call.header("Sec-WebSocket-Version").equals(VERSION)) {
+            call.responseHeaders().set("Sec-WebSocket-Version", VERSION);
+            refuse(call, 400, "missing or bad WebSocket Version");
+            return false;
+        }
+        return true;
+    }
+
+    private static ResponseStream accept(HttpCall call, List<String> protocols, NettyStream.Form form) {
+        return call.webSocket(accepted(call, protocols), form);
+    }
+
+    private static HttpHeaders accepted(HttpCall call, List<String> protocols) {
+        HttpHeaders headers = new DefaultHttpHeaders().add("Upgrade", "websocket").add("Connection", "Upgrade")
+                .add("Sec-WebSocket-Accept", accept(call.header("Sec-WebSocket-Key")));
+        if (!protocols.isEmpty()) {
+            headers.add(PROTOCOL, protocols.getFirst());
+        }
+        return headers;
+    }
+
+    private static @Nullable ResponseStream refuse(HttpCall call, int code, String text) {
+        call.closeConnectionGracefully();
+        call.responseHeaders().remove("Content-Type");
+        call.respond(code, text.getBytes(StandardCharsets.US_ASCII));
+        return null;
+    }
+
+    /** An absolute address or path, as a request line may hold. */
+    private static boolean isOrigin(String text) {
+        try {
+            return text.startsWith("/") || new URI(text).isAbsolute();
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+
+    private static String accept(String key) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-1");
+            digest.update(key.getBytes(StandardCharsets.ISO_8859_1));
+            digest.update(ACCEPT_SUFFIX.getBytes(StandardCharsets.US_ASCII));
+            return Base64.getEncoder().encodeToString(digest.digest());
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException(missing);
+        }
+    }
+}

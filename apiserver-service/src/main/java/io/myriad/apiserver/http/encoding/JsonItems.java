@@ -1,0 +1,110 @@
+package io.myriad.apiserver.http.encoding;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.ConvertingSink;
+
+/**
+ * Writes the items of a JSON array. Those of a long list are encoded, and converted for a {@link ConvertingSink}, in blocks by
+ * several threads.
+ *
+ * @param <T> what is encoded
+ */
+final class JsonItems<T> {
+    /** Stored bytes that are encoded within half a millisecond. */
+    private static final int BLOCK_BYTES = 128 << 10;
+    private static final int FIRST_BYTES = 4 << 10;
+
+    private final Iterator<T> items;
+    private final ToIntFunction<T> size;
+    private final BiConsumer<T, ByteArraySink> encoder;
+    private final ByteSink out;
+    private final Queue<ByteArraySink> spare = new ArrayDeque<>();
+    private boolean begun;
+
+    private JsonItems(Iterator<T> items, ToIntFunction<T> size, BiConsumer<T, ByteArraySink> encoder, ByteSink out) {
+        this.items = items;
+        this.size = size;
+        this.encoder = encoder;
+        this.out = out;
+    }
+
+    /**
+     * Writes the items with commas between them.
+     *
+     * @param size about how many bytes an item has
+     * @param encoder appends an item; called by several threads
+     */
+    static <T> void write(List<T> items, ToIntFunction<T> size, BiConsumer<T, ByteArraySink> encoder, ByteSink out) {
+        new JsonItems<>(items.iterator(), size, encoder, out).write();
+    }
+
+    private void write() {
+        BlocksAhead<ByteArraySink> ahead = new BlocksAhead<>();
+        while (items.hasNext() || !ahead.isEmpty()) {
+            while (items.hasNext() && !ahead.isFull()) {
+                addBlock(ahead);
+            }
+            ByteArraySink encoded = ahead.next();
+            if (out instanceof ConvertingSink converting) {
+                converting.writeElements(encoded.array(), 0, encoded.size());
+            } else {
+                out.write(encoded.array(), 0, encoded.size());
+            }
+            spare.add(encoded);
+        }
+    }
+
+    private void addBlock(BlocksAhead<ByteArraySink> ahead) {
+        List<T> block = new ArrayList<>();
+        for (long bytes = 0; items.hasNext() && bytes < BLOCK_BYTES;) {
+            T item = items.next();
+            bytes += size.applyAsInt(item);
+            block.add(item);
+        }
+        boolean first = !begun;
+        begun = true;
+        ByteArraySink encoded = spare.isEmpty() ? new ByteArraySink(FIRST_BYTES) : spare.remove();
+        encoded.size(0);
+        if (out instanceof ConvertingSink converting) {
+            ByteSink elements = converting.elements(first, encoded);
+            ahead.add(() -> {
+                convert(block, first, elements);
+                return encoded;
+            }, !items.hasNext());
+        } else {
+            ahead.add(() -> {
+                encode(block, first, encoded);
+                return encoded;
+            }, !items.hasNext());
+        }
+    }
+
+    private void encode(List<T> block, boolean first, ByteArraySink to) {
+        boolean comma = !first;
+        for (T item : block) {
+            if (comma) {
+                to.write(',');
+            }
+            comma = true;
+            encoder.accept(item, to);
+        }
+    }
+
+    private void convert(List<T> block, boolean first, ByteSink to) {
+        ByteArraySink compact = new ByteArraySink(FIRST_BYTES);
+        for (T item : block) {
+            compact.size(0);
+            encode(List.of(item), first && item == block.getFirst(), compact);
+            to.write(compact.array(), 0, compact.size());
+        }
+    }
+}

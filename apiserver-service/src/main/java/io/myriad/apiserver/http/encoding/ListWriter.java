@@ -1,0 +1,226 @@
+package io.myriad.apiserver.http.encoding;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.ConvertingSink;
+import io.myriad.api.codec.PrettyJson;
+import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.codec.YamlList;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.registry.CustomKind;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.ObjectStorage.ListResult;
+import io.myriad.apiserver.storage.StoredKind.Encoding;
+import java.util.Iterator;
+import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/**
+ * Writes lists. A protobuf list is assembled from the stored objects after adding up its length; a JSON list or
+ * a table is transcoded item by item. None is ever in memory as a whole.
+ */
+final class ListWriter {
+    /** Lists that are surely smaller go out in one piece. */
+    private static final int SMALL_LIST_BYTES = 64 << 10;
+    /** JSON of a protobuf object is about this many times as long. */
+    private static final int JSON_FACTOR = 3;
+    private static final int METADATA_FIELD = 1;
+
+    private final ObjectEncoder encoder;
+    private final TableWriter tables;
+    private final ObjectType listMetaType;
+
+    ListWriter(ObjectEncoder encoder, TableWriter tables, Schema schema) {
+        this.encoder = encoder;
+        this.tables = tables;
+        this.listMetaType = schema.type("io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta");
+    }
+
+    /** The kind of a resource's lists. */
+    static GroupVersionKind listKind(ServedResource resource) {
+        CustomKind custom = resource.customKind();
+        if (custom != null) {
+            return new GroupVersionKind(resource.kind().group(), resource.kind().version(), custom.listKind());
+        }
+        return new GroupVersionKind(resource.kind().group(), resource.kind().version(),
+                resource.kind().kind() + "List");
+    }
+
+    /** Writes the list and ends the answer. */
+    void write(HttpCall call, ServedResource resource, ListResult list, OutputFormat format) {
+        call.responseHeaders().set("Content-Type", format.encoding().mediaType());
+        boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
+        boolean longer = !protobuf && resource.form().encoding() != Encoding.JSON;
+        long estimate = 0;
+        for (Iterator<CachedObject> items = list.items().iterator(); items.hasNext()
+                && estimate < SMALL_LIST_BYTES;) {
+            estimate += (items.next().bytes().length + 16L) * (longer ? JSON_FACTOR : 1);
+        }
+        if (estimate < SMALL_LIST_BYTES) {
+            ByteArraySink out = new ByteArraySink((int) Math.max(estimate, 512));
+            writeTo(call, resource, list, format, out);
+            WholeBody.respond(call, 200, out.toByteArray(), format);
+            return;
+        }
+        stream(call, resource, list, format);
+    }
+
+    private void stream(HttpCall call, ServedResource resource, ListResult list, OutputFormat format) {
+        boolean gzip = Gzip.accepted(call);
+        Layout stored = null;
+        if (gzip) {
+            call.responseHeaders().set("Content-Encoding", "gzip").set("Vary", "Accept-Encoding");
+        } else if (format.encoding() == OutputFormat.Encoding.PROTOBUF
+                && format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredBytes()) {
+            stored = new Layout(resource, list);
+        }
+        ChunkedBody body = new ChunkedBody(call.stream(200, stored == null ? -1 : stored.totalLength()));
+        boolean whole = false;
+        try {
+            if (gzip) {
+                Gzip.Sink compressed = new Gzip.Sink(body);
+                writeFormed(call, resource, list, format, compressed);
+                compressed.finish();
+            } else if (stored != null) {
+                stored.begin(body);
+                StoredItems.send(list.items(), body);
+                stored.end(body);
+            } else {
+                writeFormed(call, resource, list, format, body);
+            }
+            body.end();
+            call.sent(stored == null ? body.written() : stored.totalLength());
+            whole = true;
+        } finally {
+            if (!whole) {
+                body.abort();
+            }
+        }
+    }
+
+    private void writeFormed(HttpCall call, ServedResource resource, ListResult list, OutputFormat format,
+            ByteSink out) {
+        if (format.encoding() == OutputFormat.Encoding.PROTOBUF || !format.pretty()
+                && format.encoding() == OutputFormat.Encoding.JSON) {
+            writeTo(call, resource, list, format, out);
+            return;
+        }
+        ConvertingSink converting = format.encoding() == OutputFormat.Encoding.YAML
+                ? new YamlList(out)
+                : new PrettyJson(out);
+        writeTo(call, resource, list, format, converting);
+        converting.finish();
+    }
+
+    private void writeTo(HttpCall call, ServedResource resource, ListResult list, OutputFormat format,
+            ByteSink out) {
+        if (format.view() == OutputFormat.View.TABLE) {
+            tables.write(resource, list.items(), listMeta(resource, list, true), format.viewVersion(),
+                    ResultWriter.included(call), true, out);
+            out.write('\n');
+        } else if (format.encoding() != OutputFormat.Encoding.PROTOBUF) {
+            writeJson(resource, list, format, out);
+        } else if (format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredBytes()) {
+            Layout layout = new Layout(resource, list);
+            layout.begin(out);
+            StoredItems.write(list.items(), out);
+            layout.end(out);
+        } else {
+            writeConverted(resource, list, format, out);
+        }
+    }
+
+    private void writeJson(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
+        boolean partial = format.view() == OutputFormat.View.METADATA;
+        GroupVersionKind kind = partial
+                ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), "PartialObjectMetadataList")
+                : listKind(resource);
+        ObjectEncoder.text("{\"kind\":\"" + kind.kind() + "\",\"apiVersion\":\"" + kind.apiVersion()
+                + "\",\"metadata\":", out);
+        ObjectEncoder.write(listMeta(resource, list, partial), out);
+        if (partial && list.items().isEmpty()) {
+            // Go's empty slice that nobody made.
+            ObjectEncoder.text(",\"items\":null}", out);
+        } else {
+            ObjectEncoder.text(",\"items\":[", out);
+            JsonItems.write(list.items(), object -> object.bytes().length, (object, item) -> {
+                if (partial) {
+                    encoder.partialJson(resource, object, format.viewVersion(), item);
+                } else {
+                    encoder.json(resource, object, resource.custom(), item);
+                }
+            }, out);
+            ObjectEncoder.text("]}", out);
+        }
+        out.write('\n');
+    }
+
+    /** A list's metadata; lists of custom resources always have a {@code continue}, as Go's maps have it. */
+    static ObjectNode listMeta(ServedResource resource, ListResult list, boolean typed) {
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        boolean custom = resource.form().encoding() == Encoding.JSON && !typed && resource.custom();
+        if (!list.continueToken().isEmpty() || custom) {
+            metadata.put("continue", list.continueToken());
+        }
+        metadata.put("resourceVersion", Long.toString(list.resourceVersion()));
+        Long remaining = list.remainingItemCount();
+        if (remaining != null) {
+            metadata.put("remainingItemCount", remaining.longValue());
+        }
+        return metadata;
+    }
+
+    /** What stands before the items of a protobuf list, and how long the whole is. */
+    private final class Layout {
+        private final byte[] metadata;
+        private final OpenEnvelope envelope;
+        private final long listLength;
+
+        Layout(ServedResource resource, ListResult list) {
+            metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
+            envelope = new OpenEnvelope(listKind(resource));
+            listLength = Protobuf.fieldSize(metadata.length) + StoredItems.size(list.items());
+        }
+
+        long totalLength() {
+            return envelope.size(listLength);
+        }
+
+        void begin(ByteSink out) {
+            envelope.begin(listLength, out);
+            Protobuf.field(METADATA_FIELD, metadata, out);
+        }
+
+        void end(ByteSink out) {
+            envelope.end(out);
+        }
+    }
+
+    /** A list whose items have to be made first: partial metadata, or another version than the stored one. */
+    private void writeConverted(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
+        boolean partial = format.view() == OutputFormat.View.METADATA;
+        List<byte[]> items = list.items().stream().map(
+                item -> partial ? encoder.partialMessage(resource, item) : encoder.message(resource, item)).toList();
+        byte[] metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
+        GroupVersionKind kind = partial
+                ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), "PartialObjectMetadataList")
+                : listKind(resource);
+        long length = Protobuf.fieldSize(metadata.length);
+        for (byte[] item : items) {
+            length += Protobuf.fieldSize(item.length);
+        }
+        OpenEnvelope envelope = new OpenEnvelope(kind);
+        envelope.begin(length, out);
+        Protobuf.field(METADATA_FIELD, metadata, out);
+        items.forEach(item -> Protobuf.field(StoredItems.FIELD, item, out));
+        envelope.end(out);
+    }
+}

@@ -1,0 +1,221 @@
+package io.myriad.apiserver.http.encoding;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.Envelope;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.ProtobufReader;
+import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.StatusTree;
+import io.myriad.apiserver.registry.Result;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.table.Columns;
+import io.myriad.apiserver.table.PrinterColumns;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** Writes the result of an operation in the negotiated format. */
+public final class ResultWriter {
+    private final ObjectEncoder encoder;
+    private final ListWriter lists;
+    private final PrinterColumns columns;
+    private final TableWriter tables;
+    private final ObjectType statusType;
+
+    public ResultWriter(Schema schema, PrinterColumns columns) {
+        this.encoder = new ObjectEncoder(schema);
+        this.columns = columns;
+        this.tables = new TableWriter(encoder, columns);
+        this.lists = new ListWriter(encoder, tables, schema);
+        ObjectType status = schema.kind(StatusTree.KIND);
+        if (status == null) {
+            throw new IllegalStateException("missing from the schema tables: Status");
+        }
+        this.statusType = status;
+    }
+
+    public ObjectEncoder encoder() {
+        return encoder;
+    }
+
+    public TableWriter tables() {
+        return tables;
+    }
+
+    public ObjectType statusType() {
+        return statusType;
+    }
+
+    /** A bookmark as the kind's other objects look: with the fields that JSON always shows. */
+    public ObjectNode bookmark(ServedResource resource, ObjectNode bookmark, OutputFormat format) {
+        if (format.view() == OutputFormat.View.METADATA) {
+            return bookmark;
+        }
+        byte[] message = ProtobufWriter.write(bookmark, resource.type());
+        ObjectNode shown = ProtobufReader.read(message, 0, message.length, resource.type());
+        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        tree.set("kind", bookmark.get("kind"));
+        tree.set("apiVersion", bookmark.get("apiVersion"));
+        tree.setAll(shown);
+        return tree;
+    }
+
+    public void write(HttpCall call, Result result, OutputFormat format) {
+        if (!(result instanceof Result.Success)) {
+            format.requireFit(result instanceof Result.Listing);
+        }
+        switch (result) {
+            case Result.Listing listing -> lists.write(call, listing.resource(), listing.list(), format);
+            case Result.Stored stored -> writeStored(call, stored, format);
+            case Result.Tree tree -> writeTree(call, tree, format);
+            case Result.Success success -> {
+                int code = success.details() == null ? success.code() : 0;
+                respond(call, success.code(), StatusTree.KIND, statusType,
+                        StatusTree.success(success.details(), code), plain(format));
+            }
+        }
+    }
+
+    /** Answers with a failure. */
+    public void writeFailure(HttpCall call, Status status) {
+        Status.Details details = status.details();
+        if (details != null && details.retryAfterSeconds() > 0) {
+            call.responseHeaders().setInt("Retry-After", details.retryAfterSeconds());
+        }
+        respond(call, status.code(), StatusTree.KIND, statusType, StatusTree.failure(status),
+                OutputFormat.ofError(call));
+    }
+
+    private static OutputFormat plain(OutputFormat format) {
+        return new OutputFormat(format.encoding(), OutputFormat.View.PLAIN, "v1", format.pretty());
+    }
+
+    /** Answers with a tree of a type that has a protobuf form. */
+    public void respond(HttpCall call, int code, GroupVersionKind kind, ObjectType type, ObjectNode tree,
+            OutputFormat format) {
+        byte[] body = format.encoding() == OutputFormat.Encoding.PROTOBUF
+                ? ObjectEncoder.envelope(kind, type, tree)
+                : json(tree);
+        WholeBody.respond(call, code, body, format);
+    }
+
+    public static byte[] json(JsonNode tree) {
+        byte[] json = JsonWriter.write(tree);
+        byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
+        line[json.length] = '\n';
+        return line;
+    }
+
+    private void writeStored(HttpCall call, Result.Stored stored, OutputFormat format) {
+        ServedResource resource = stored.resource();
+        boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
+        switch (format.view()) {
+            case TABLE -> {
+                ByteArraySink out = new ByteArraySink(4096);
+                tables.write(resource, List.of(stored.object()), version(stored.object()), format.viewVersion(),
+                        included(call), true, out);
+                out.write('\n');
+                WholeBody.respond(call, stored.code(), out.toByteArray(), format);
+            }
+            case METADATA -> {
+                byte[] body;
+                if (protobuf) {
+                    body = Envelope.wrap(ObjectEncoder.META_GROUP + "/" + format.viewVersion(), ObjectEncoder.PARTIAL,
+                            encoder.partialMessage(resource, stored.object()));
+                } else {
+                    ByteArraySink out = new ByteArraySink(1024);
+                    encoder.partialJson(resource, stored.object(), format.viewVersion(), out);
+                    out.write('\n');
+                    body = out.toByteArray();
+                }
+                WholeBody.respond(call, stored.code(), body, format);
+            }
+            case PLAIN -> {
+                byte[] body;
+                if (protobuf) {
+                    body = Envelope.wrap(resource.kind().apiVersion(), resource.kind().kind(),
+                            encoder.message(resource, stored.object()));
+                } else {
+                    ByteArraySink out = new ByteArraySink(stored.object().bytes().length * 3 + 256);
+                    encoder.json(resource, stored.object(), true, out);
+                    out.write('\n');
+                    body = out.toByteArray();
+                }
+                WholeBody.respond(call, stored.code(), body, format);
+            }
+        }
+    }
+
+    private void writeTree(HttpCall call, Result.Tree tree, OutputFormat format) {
+        ObjectType type = tree.type();
+        switch (format.view()) {
+            case PLAIN -> {
+                if (format.encoding() == OutputFormat.Encoding.PROTOBUF && type != null) {
+                    respond(call, tree.code(), tree.kind(), type, tree.object(), format);
+                } else {
+                    WholeBody.respond(call, tree.code(), json(tree.object()), format);
+                }
+            }
+            case METADATA -> {
+                ObjectNode partial = encoder.partial(tree.object(), format.viewVersion());
+                respond(call, tree.code(),
+                        new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), ObjectEncoder.PARTIAL),
+                        encoder.partialType(), partial, format);
+            }
+            case TABLE -> {
+                if (tree.resource() == null) {
+                    throw OutputFormat.notAcceptable(true);
+                }
+                ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+                String version = tree.object().path("metadata").path("resourceVersion").asString("");
+                if (!version.isEmpty()) {
+                    metadata.put("resourceVersion", version);
+                }
+                respondTable(call, tree.code(), columns.of(tree.resource()), List.of(tree.object()), metadata, format);
+            }
+        }
+    }
+
+    /** The metadata of a table of one object. */
+    public static ObjectNode version(CachedObject object) {
+        return JsonNodeFactory.instance.objectNode().put("resourceVersion",
+                Long.toString(object.resourceVersion()));
+    }
+
+    /** Answers with a table of objects of a built-in kind that are stored nowhere. */
+    public void respondTable(HttpCall call, GroupVersionKind kind, List<ObjectNode> objects, OutputFormat format) {
+        respondTable(call, 200, columns.of(kind), objects, JsonNodeFactory.instance.objectNode(), format);
+    }
+
+    private void respondTable(HttpCall call, int code, Columns<?> printed, List<ObjectNode> objects,
+            ObjectNode metadata, OutputFormat format) {
+        ByteArraySink out = new ByteArraySink(4096);
+        tables.write(printed, objects, metadata, format.viewVersion(), included(call), out);
+        out.write('\n');
+        WholeBody.respond(call, code, out.toByteArray(), format);
+    }
+
+    /** What of their objects the rows of a table include. */
+    public static String included(HttpCall call) {
+        return call.query().text("includeObject");
+    }
+
+    /** Refuses a value of {@code includeObject} that is none. */
+    public static void checkTableOptions(HttpCall call, OutputFormat format) {
+        String include = included(call);
+        if (format.view() == OutputFormat.View.TABLE
+                && !List.of("", "None", "Metadata", "Object").contains(include)) {
+            throw new StatusException(Status.badRequest("unrecognized includeObject value: \"" + include + "\""));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.myriad.apiserver.http.encoding;
+
+import io.myriad.api.codec.ByteSink;
+import io.myriad.apiserver.http.stream.BodyChunk;
+import io.myriad.apiserver.http.stream.ChunkSink;
+import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.http.stream.FramedChunk;
+import io.myriad.apiserver.storage.CachedObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+
+
+/** Writes the items of a protobuf list as they are stored. Several threads copy them into the chunks that are sent. */
+final class StoredItems {
+    static final int FIELD = 2;
+    /** Adding up so many takes a fraction of a millisecond. */
+    private static final int FEW = 1_000;
+    /** Copying is faster than sending. */
+    private static final int AHEAD = 2;
+
+    private final Iterator<CachedObject> items;
+    private final ChunkedBody body;
+    private @Nullable CachedObject next;
+
+    private StoredItems(Iterator<CachedObject> items, ChunkedBody body) {
+        this.items = items;
+        this.body = body;
+        this.next = items.hasNext() ? items.next() : null;
+    }
+
+    private static long size(CachedObject item) {
+        return Protobuf.fieldSize(item.bytes().length);
+    }
+
+    /** How many bytes the items take in a list. */
+    static long size(List<CachedObject> items) {
+        BlocksAhead<Long> sum = new BlocksAhead<>();
+        sum.add(() -> items.stream().mapToLong(StoredItems::size).sum(),
+                items.size() < FEW);
+        return sum.next();
+    }
+
+    /** Writes them as they come, into any sink. */
+    static void write(List<CachedObject> items, ByteSink out) {
+        for (CachedObject item : items) {
+            Protobuf.field(FIELD, item.bytes(), out);
+        }
+    }
+
+    /** Writes the items of a long list. */
+    static void send(List<CachedObject> items, ChunkedBody body) {
+        new StoredItems(items.iterator(), body).send();
+    }
+
+    private void send() {
+        body.flush();
+        BlocksAhead<Queue<BodyChunk>> ahead = new BlocksAhead<>(AHEAD);
+        Queue<BodyChunk> copied = new ArrayDeque<>();
+        try {
+            while (next != null || !ahead.isEmpty()) {
+                while (next != null && !ahead.isFull()) {
+                    List<CachedObject> block = blockFrom(next);
+                    ahead.add(() -> copy(block), next == null);
+                }
+                copied = ahead.next();
+                while (!copied.isEmpty()) {
+                    body.send(copied.remove());
+                }
+            }
+        } finally {
+            copied.forEach(BodyChunk::drop);
+            ahead.discard(chunks -> chunks.forEach(BodyChunk::drop));
+        }
+    }
+
+    /** As many items as fit into a chunk, but at least the first one. */
+    private List<CachedObject> blockFrom(CachedObject first) {
+        List<CachedObject> block = new ArrayList<>();
+        long left = FramedChunk.BYTES;
+        CachedObject item = first;
+        do {
+            block.add(item);
+            left -= size(item);
+            item = items.hasNext() ? items.next() : null;
+        } while (item != null && size(item) <= left);
+        next = item;
+        return block;
+    }
+
+    private Queue<BodyChunk> copy(List<CachedObject> block) {
+        Queue<BodyChunk> chunks = new ArrayDeque<>();
+        ChunkSink sink = body.part(chunks::add);
+        boolean whole = false;
+        try {
+            write(block, sink);
+            sink.flush();
+            whole = true;
+            return chunks;
+        } finally {
+            if (!whole) {
+                sink.drop();
+                chunks.forEach(BodyChunk::drop);
+            }
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.myriad.apiserver.http.encoding;
+
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.PrettyJson;
+import io.myriad.api.codec.YamlText;
+import io.myriad.apiserver.http.call.HttpCall;
+
+/** Responses with a buffered body: applies pretty-printing, YAML and compression as negotiated. */
+public final class WholeBody {
+    private WholeBody() {}
+
+    /** Answers with a body that is compact JSON, or protobuf, as {@code format} says; YAML is made of the JSON. */
+    public static void respond(HttpCall call, int code, byte[] body, OutputFormat format) {
+        byte[] formed = switch (format.encoding()) {
+            case JSON -> format.pretty() ? PrettyJson.indent(body) : body;
+            case YAML -> YamlText.write(JsonReader.read(body, null).object());
+            case PROTOBUF -> body;
+        };
+        call.responseHeaders().set("Content-Type", format.encoding().mediaType());
+        send(call, code, formed);
+    }
+
+    /** Answers with a body as it is, compressed when it is large and the client likes that. */
+    public static void send(HttpCall call, int code, byte[] body) {
+        if (body.length > Gzip.THRESHOLD_BYTES && Gzip.accepted(call)) {
+            call.responseHeaders().set("Content-Encoding", "gzip").add("Vary", "Accept-Encoding");
+            call.respond(code, Gzip.compress(body));
+        } else {
+            call.respond(code, body);
+        }
+    }
+}

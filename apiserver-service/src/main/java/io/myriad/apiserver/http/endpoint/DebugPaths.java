@@ -1,0 +1,36 @@
+package io.myriad.apiserver.http.endpoint;
+
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.flags.DebugPages;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+
+/** Serves {@link DebugPages}. */
+final class DebugPaths implements NonResourcePaths.PathHandler {
+    private final DebugPages pages;
+
+    DebugPaths(DebugPages pages) {
+        this.pages = pages;
+    }
+
+    @Override
+    public List<String> paths() {
+        return DebugPages.PATHS;
+    }
+
+    @Override
+    public boolean serve(HttpCall call) {
+        if (!DebugPages.PATHS.contains(call.path())) {
+            return false;
+        }
+        DebugPages.Page page = pages.find(call.path(), call.header("Accept"));
+        if (!page.warning().isEmpty()) {
+            call.responseHeaders().add("Warning", page.warning());
+        }
+        call.responseHeaders().set("Content-Type", page.type());
+        WholeBody.send(call, 200, page.text().getBytes(StandardCharsets.UTF_8));
+        return true;
+    }
+}

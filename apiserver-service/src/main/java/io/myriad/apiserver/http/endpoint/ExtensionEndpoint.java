@@ -1,0 +1,119 @@
+package io.myriad.apiserver.http.endpoint;
+
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.apiserver.aggregation.Extension;
+import io.myriad.apiserver.aggregation.ExtensionServers;
+import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.aggregation.SimulatedMetrics;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.PlainText;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.encoding.OutputFormat;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.apiserver.http.proxy.ProxiedResponse;
+import io.myriad.apiserver.http.proxy.ReverseProxy;
+import io.myriad.apiserver.proxy.RequestTarget;
+import io.myriad.apiserver.proxy.Route;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** Serves what other servers serve, by passing requests on to them. */
+public final class ExtensionEndpoint {
+    private static final String OPENAPI = "/openapi/v3";
+
+    private final Supplier<Extensions> extensions;
+    private final ExtensionServers servers;
+    private final ReverseProxy proxy;
+    private final SimulatedMetrics metrics;
+
+    public ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, ReverseProxy proxy,
+            SimulatedMetrics metrics) {
+        this.extensions = extensions;
+        this.servers = servers;
+        this.proxy = proxy;
+        this.metrics = metrics;
+    }
+
+    /** Answers if another server has the resource, or the document about it; returns false if none has. */
+    boolean serve(HttpCall call, RequestInfo info, User user) {
+        Extension extension = info.isResource() ? extensions.get().find(info.group(), info.version()) : ofPath(info);
+        if (extension == null) {
+            return false;
+        }
+        if (SimulatedMetrics.provides(extension)) {
+            return info.isResource() && simulated(call, info);
+        }
+        if (!extension.available()) {
+            PlainText.respond(call, 503, "service unavailable\n", true);
+            return true;
+        }
+        forward(call, info, extension, user);
+        return true;
+    }
+
+    private @Nullable Extension ofPath(RequestInfo info) {
+        String path = info.path().startsWith(OPENAPI) ? info.path().substring(OPENAPI.length()) : info.path();
+        String[] parts = path.split("/");
+        return parts.length == 4 && parts[1].equals("apis") ? extensions.get().find(parts[2], parts[3]) : null;
+    }
+
+    private boolean simulated(HttpCall call, RequestInfo info) {
+        if (!info.subresource().isEmpty() || !List.of("nodes", "pods").contains(info.resource())) {
+            return false;
+        }
+        OutputFormat format = OutputFormat.negotiate(call, false, false);
+        ObjectNode answer = switch (info.verb()) {
+            case "list" -> metrics.list(info.resource(), info.namespace(),
+                    LabelSelector.parse(call.query().text("labelSelector")));
+            case "get" -> metrics.get(info.resource(), info.namespace(), info.name());
+            default -> throw ResourceEndpoint.methodNotAllowed();
+        };
+        if (answer == null) {
+            throw new StatusException(Status.notFound(info.resource() + "." + info.group(), info.name()));
+        }
+        WholeBody.respond(call, 200, ResultWriter.json(answer), format);
+        return true;
+    }
+
+    private void forward(HttpCall call, RequestInfo info, Extension extension, User user) {
+        Route route;
+        try {
+            route = servers.route(extension.api(), user, RequestTarget.parse(call.target()));
+        } catch (IOException failure) {
+            unreachable(call, HttpsClients.reason(failure));
+            return;
+        }
+        route.headers().set("Audit-Id", call.responseHeaders().getAll("Audit-Id"));
+        if (info.isLongRunning()) {
+            // The extension server limits its own watches. Here they would keep their seats until they end.
+            call.releaseSeats();
+        }
+        proxy.forward(call, route, (response, exchange) -> {
+            if (response.status() / 100 == 3 && response.headers().contains("Location")) {
+                PlainText.respond(call, 502, "the backend attempted to redirect this request, which is not permitted\n",
+                        true);
+            } else {
+                ProxiedResponse.send(response, exchange, call);
+            }
+        }, reason -> unreachable(call, reason));
+    }
+
+    private static void unreachable(HttpCall call, String reason) {
+        if (Thread.currentThread().isInterrupted()) {
+            // The request's deadline has passed, which the filter chain reports.
+            throw new StatusException(Status.of(StatusReason.SERVICE_UNAVAILABLE, "service unavailable"));
+        }
+        PlainText.respond(call, 503, "error trying to reach service: " + reason + "\n", true);
+    }
+}

@@ -1,0 +1,61 @@
+package io.myriad.apiserver.http.endpoint;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks behind {@code /livez}, {@code /readyz} and {@code /healthz}, with the names of kube-apiserver where
+ * monitoring relies on them.
+ */
+public final class HealthChecks {
+    /** Where a check counts. */
+    public enum Where {
+        EVERYWHERE, ONLY_READY, NOT_LIVE
+    }
+
+    private record Check(Where where, BooleanSupplier good) {}
+
+    private final Map<String, Check> checks = new ConcurrentHashMap<>();
+    private final List<String> order;
+
+    /** @param order the names of all checks, in the order in which they are shown */
+    public HealthChecks(List<String> order) {
+        this.order = List.copyOf(order);
+    }
+
+    /** Sets a check; until it is set it fails. */
+    public HealthChecks set(String name, Where where, BooleanSupplier good) {
+        if (!order.contains(name)) {
+            throw new IllegalArgumentException("unknown check: " + name);
+        }
+        checks.put(name, new Check(where, good));
+        return this;
+    }
+
+    /** The names of an endpoint's checks: {@code livez}, {@code readyz}, {@code healthz}. */
+    List<String> names(String endpoint) {
+        return order.stream().filter(name -> counts(checks.get(name), endpoint)).toList();
+    }
+
+    boolean passes(String name) {
+        Check check = checks.get(name);
+        return check != null && check.good().getAsBoolean();
+    }
+
+    private static boolean counts(@Nullable Check check, String endpoint) {
+        return switch (check == null ? Where.ONLY_READY : check.where()) {
+            case EVERYWHERE -> true;
+            case ONLY_READY -> endpoint.equals("readyz");
+            case NOT_LIVE -> !endpoint.equals("livez");
+        };
+    }
+
+    /** Whether the server takes traffic. */
+    public boolean ready() {
+        return names("readyz").stream().allMatch(this::passes);
+    }
+}

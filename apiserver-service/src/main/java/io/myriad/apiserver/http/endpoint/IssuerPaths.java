@@ -1,0 +1,51 @@
+package io.myriad.apiserver.http.endpoint;
+
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.encoding.WholeBody;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+
+/** Serves the discovery document and key set of the service account issuer, with which others verify its tokens. */
+public final class IssuerPaths implements NonResourcePaths.PathHandler {
+    private static final String DISCOVERY = "/.well-known/openid-configuration";
+    public static final String KEYS = "/openid/v1/jwks";
+
+    private final byte[] document;
+    private final byte[] keys;
+
+    /**
+     * @param issuer the issuer that signs
+     * @param keysAt where the key set is published
+     * @param algorithms how tokens are signed
+     * @param keys the key set as JSON
+     */
+    public IssuerPaths(String issuer, String keysAt, List<String> algorithms, String keys) {
+        ObjectNode description = JsonNodeFactory.instance.objectNode().put("issuer", issuer).put("jwks_uri", keysAt);
+        description.putArray("response_types_supported").add("id_token");
+        description.putArray("subject_types_supported").add("public");
+        algorithms.forEach(description.putArray("id_token_signing_alg_values_supported")::add);
+        this.document = ResultWriter.json(description);
+        this.keys = keys.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public List<String> paths() {
+        return List.of(DISCOVERY, KEYS);
+    }
+
+    @Override
+    public boolean serve(HttpCall call) {
+        boolean discovery = call.path().equals(DISCOVERY);
+        if (!discovery && !call.path().equals(KEYS)) {
+            return false;
+        }
+        call.responseHeaders().set("Content-Type", discovery ? "application/json" : "application/jwk-set+json")
+                .set("Cache-Control", "public, max-age=3600");
+        WholeBody.send(call, 200, discovery ? document : keys);
+        return true;
+    }
+}

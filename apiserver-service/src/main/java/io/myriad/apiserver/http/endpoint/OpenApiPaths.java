@@ -1,0 +1,159 @@
+package io.myriad.apiserver.http.endpoint;
+
+import io.myriad.api.codec.MediaType;
+import io.myriad.apiserver.aggregation.Extension;
+import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.PlainText;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.apiserver.openapi.ApiDocuments;
+import io.myriad.apiserver.openapi.CombinedDocument;
+import io.myriad.apiserver.openapi.OpenApi;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** Serves the OpenAPI documents, cacheable by their hash. */
+public final class OpenApiPaths implements NonResourcePaths.PathHandler {
+    private static final String V3 = "/openapi/v3";
+    private static final String V2 = "/openapi/v2";
+    private static final String JSON = "application/json";
+    /** How clients have come to call the protobuf forms; answers use the first name. */
+    private static final List<String> PROTOBUF_V2 = protobuf("v2");
+    private static final List<String> PROTOBUF_V3 = protobuf("v3");
+    private static final String FOREVER = "public, immutable";
+
+    private final Supplier<ApiDocuments> documents;
+    private final Supplier<Extensions> extensions;
+    private final CombinedDocument combined;
+    private final String started;
+
+    /**
+     * @param documents the documents of what is served now
+     * @param extensions the APIs of other servers, whose documents stand in the index too
+     * @param combined the document of all APIs
+     */
+    public OpenApiPaths(Supplier<ApiDocuments> documents, Supplier<Extensions> extensions, CombinedDocument combined,
+            InstantSource clock) {
+        this.combined = combined;
+        this.documents = documents;
+        this.extensions = extensions;
+        this.started = DateTimeFormatter.RFC_1123_DATE_TIME.withZone(ZoneOffset.UTC).format(clock.instant());
+    }
+
+    @Override
+    public List<String> paths() {
+        return List.of(V2, V3, V3 + "/");
+    }
+
+    @Override
+    public boolean serve(HttpCall call) {
+        String path = call.path();
+        if (path.equals(V2)) {
+            second(call);
+        } else if (path.equals(V3)) {
+            index(call, documents.get().index());
+        } else if (path.startsWith(V3 + "/")) {
+            third(call, path.substring(V3.length() + 1));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void index(HttpCall call, OpenApi.Document index) {
+        call.responseHeaders().set("Content-Type", "text/plain; charset=utf-8").set("Last-Modified", started);
+        List<Extension> documented = extensions.get().all().stream().filter(one -> !one.openApi().isEmpty()).toList();
+        if (documented.isEmpty()) {
+            WholeBody.send(call, 200, index.content());
+            return;
+        }
+        ObjectNode all = (ObjectNode) JsonMapper.shared().readTree(index.content());
+        documented.forEach(one -> all.withObjectProperty("paths")
+                .putObject("apis/" + one.api().group() + "/" + one.api().version())
+                .put("serverRelativeURL", one.openApi()));
+        WholeBody.send(call, 200, ResultWriter.json(all));
+    }
+
+    private void second(HttpCall call) {
+        // No proxy may keep one form for another.
+        call.responseHeaders().add("Vary", "Accept-Encoding").add("Vary", "Accept");
+        String accepted = accepted(call, PROTOBUF_V2);
+        if (accepted == null) {
+            call.respond(406, new byte[0]);
+        } else {
+            try {
+                answer(call, combined.read(documents.get(), extensions.get(), !accepted.equals(JSON)), accepted);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                PlainText.respond(call, 503, "service unavailable\n", true);
+            }
+        }
+    }
+
+    private void third(HttpCall call, String path) {
+        OpenApi.Document document = documents.get().v3(path);
+        if (document == null) {
+            call.respond(404, new byte[0]);
+            return;
+        }
+        call.responseHeaders().add("Vary", "Accept");
+        String accepted = accepted(call, PROTOBUF_V3);
+        if (accepted == null) {
+            call.respond(406, new byte[0]);
+            return;
+        }
+        OpenApi.Document wanted = accepted.equals(JSON) ? document : documents.get().v3Protobuf(path);
+        answer(call, wanted == null ? document : wanted, wanted == null ? JSON : accepted);
+    }
+
+    private void answer(HttpCall call, OpenApi.Document document, String mediaType) {
+        String etag = "\"" + document.etag() + "\"";
+        call.responseHeaders().set("Content-Type", mediaType).set("ETag", etag).set("Last-Modified", started);
+        String hash = call.query().text("hash");
+        if (hash.equals(document.etag())) {
+            call.responseHeaders().set("Cache-Control", FOREVER);
+        } else if (!hash.isEmpty() && !call.path().equals(V2)) {
+            // Who keeps documents for ever by their hash must not keep this one by the hash of another.
+            call.responseHeaders().set("Location", call.path() + "?hash=" + document.etag());
+            call.respond(301, new byte[0]);
+            return;
+        }
+        if (call.header("If-None-Match").equals(etag)) {
+            call.respond(304, new byte[0]);
+        } else {
+            WholeBody.send(call, 200, document.content());
+        }
+    }
+
+    private static List<String> protobuf(String version) {
+        String name = "application/com.github.proto-openapi.spec." + version;
+        return List.of(name + ".v1.0+protobuf", name + "@v1.0+protobuf");
+    }
+
+    /** The first that the client names of the forms there are, or null. */
+    private static @Nullable String accepted(HttpCall call, List<String> protobuf) {
+        String accept = call.header("Accept");
+        if (accept.isEmpty()) {
+            return JSON;
+        }
+        for (MediaType clause : MediaType.parseAccept(accept)) {
+            String essence = clause.essence();
+            if (essence.equals(JSON) || essence.equals("*/*") || essence.equals("application/*")) {
+                return JSON;
+            }
+            if (protobuf.contains(essence)) {
+                return protobuf.getFirst();
+            }
+        }
+        return null;
+    }
+}

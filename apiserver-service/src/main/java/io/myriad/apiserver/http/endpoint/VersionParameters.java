@@ -1,0 +1,115 @@
+package io.myriad.apiserver.http.endpoint;
+
+import io.myriad.api.FieldError;
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.storage.ContinueToken;
+import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * What a list or watch says about versions: which one it wants, and where it goes on.
+ *
+ * @param watch whether the query asks for a watch
+ * @param resourceVersion as sent
+ * @param match how it is meant, as sent; of a watch that says nothing, the default
+ * @param continueToken where a list goes on, or empty
+ * @param initialEvents whether a watch begins with what there is, or null
+ */
+record VersionParameters(boolean watch, String resourceVersion, String match, String continueToken,
+        @Nullable Boolean initialEvents) {
+    private static final GroupVersionKind OPTIONS = new GroupVersionKind("meta.k8s.io", "v1", "ListOptions");
+
+    static VersionParameters parse(QueryParameters query) {
+        boolean watch = query.flag("watch");
+        String resourceVersion = query.text("resourceVersion");
+        String match = query.text("resourceVersionMatch");
+        Boolean initialEvents = query.has("sendInitialEvents") ? query.flag("sendInitialEvents") : null;
+        if (watch && initialEvents == null && match.isEmpty() && !isOne(resourceVersion)) {
+            initialEvents = true;
+            match = "NotOlderThan";
+        }
+        return new VersionParameters(watch, resourceVersion, match, query.text("continue"), initialEvents);
+    }
+
+    /** Whether the text names a version: empty and 0 stand for any. */
+    private static boolean isOne(String resourceVersion) {
+        return !resourceVersion.isEmpty() && !resourceVersion.equals("0");
+    }
+
+    VersionMatch meant() {
+        return switch (match) {
+            case "Exact" -> VersionMatch.EXACT;
+            case "NotOlderThan" -> VersionMatch.NOT_OLDER_THAN;
+            default -> VersionMatch.UNSET;
+        };
+    }
+
+    /** Throws 422 for what contradicts itself, and 400 for a continue token that is none or comes with a version of its own. */
+    void check() {
+        List<FieldError> errors = watch ? watchErrors() : listErrors();
+        if (!errors.isEmpty()) {
+            throw new StatusException(Status.invalid(OPTIONS, "", errors));
+        }
+        if (!watch && !continueToken.isEmpty()) {
+            ContinueToken.decode(continueToken);
+            if (isOne(resourceVersion)) {
+                throw new StatusException(
+                        Status.badRequest("specifying resource version is not allowed when using continue"));
+            }
+        }
+    }
+
+    private List<FieldError> listErrors() {
+        List<FieldError> errors = new ArrayList<>();
+        if (!match.isEmpty()) {
+            if (resourceVersion.isEmpty()) {
+                errors.add(forbidden("resourceVersionMatch is forbidden unless resourceVersion is provided"));
+            }
+            if (!continueToken.isEmpty()) {
+                errors.add(forbidden("resourceVersionMatch is forbidden when continue is provided"));
+            }
+            if (!match.equals("Exact") && !match.equals("NotOlderThan")) {
+                errors.add(FieldError.notSupported("resourceVersionMatch", match,
+                        List.of("Exact", "NotOlderThan", "")));
+            }
+            if (match.equals("Exact") && resourceVersion.equals("0")) {
+                errors.add(forbidden("resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\""));
+            }
+        }
+        if (initialEvents != null) {
+            errors.add(FieldError.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"));
+        }
+        return errors;
+    }
+
+    private List<FieldError> watchErrors() {
+        List<FieldError> errors = new ArrayList<>();
+        if (initialEvents != null && !match.equals("NotOlderThan")) {
+            errors.add(forbidden("sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"));
+        }
+        if (!match.isEmpty()) {
+            if (initialEvents == null) {
+                errors.add(
+                        forbidden("resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided"));
+            }
+            if (!match.equals("NotOlderThan")) {
+                errors.add(FieldError.notSupported("resourceVersionMatch", match, List.of("NotOlderThan")));
+            }
+            if (!continueToken.isEmpty()) {
+                errors.add(forbidden("resourceVersionMatch is forbidden when continue is provided"));
+            }
+        }
+        return errors;
+    }
+
+    private static FieldError forbidden(String detail) {
+        return FieldError.forbidden("resourceVersionMatch", detail);
+    }
+}

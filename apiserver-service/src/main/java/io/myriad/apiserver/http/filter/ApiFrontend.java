@@ -1,0 +1,283 @@
+package io.myriad.apiserver.http.filter;
+
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.apiserver.authentication.Authenticator;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.authorization.Impersonation;
+import io.myriad.apiserver.http.call.AuditedResponse;
+import io.myriad.apiserver.http.call.CallHandler;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestAuditor;
+import io.myriad.apiserver.http.call.RequestDeadlines;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.WebSocketHandshake;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
+import io.myriad.apiserver.http.endpoint.Router;
+import io.myriad.apiserver.http.endpoint.Verbosity;
+import io.myriad.apiserver.http.metrics.RequestMetrics;
+import io.myriad.apiserver.http.overload.LargeRequests;
+import io.myriad.apiserver.http.overload.RequestLimits;
+import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.metrics.LogMarkers;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * The filter chain of every request, in the order of kube-apiserver: audit ID, authentication, impersonation, limits,
+ * authorization, then routing. Failures are answered with a Status, unexpected exceptions with 500 and a log line
+ * that has the audit ID of the response.
+ */
+public final class ApiFrontend implements CallHandler {
+    private static final Logger log = LoggerFactory.getLogger(ApiFrontend.class);
+    private static final int MAX_AUDIT_ID_LENGTH = 64;
+    private static final long SLOW_MILLIS = 1000;
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE");
+
+    /**
+     * What decides about requests.
+     *
+     * @param authenticator tells who sends a request
+     * @param certificates verifies client certificates for it
+     * @param frontProxy the proxy that names users in headers, or null
+     * @param impersonation lets users act as others
+     * @param credentials removes the headers that these have read
+     * @param authorizer decides what they may do
+     */
+    public record Guards(Authenticator authenticator, ClientCertificates certificates, @Nullable FrontProxy frontProxy,
+            Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
+
+    private final Guards guards;
+    private final RequestLimits limits;
+    private final LargeRequests bodies;
+    private final Router router;
+    private final ResultWriter results;
+    private final RequestMetrics metrics;
+    private final double goAwayChance;
+    private final Verbosity verbosity;
+    private final RequestDeadlines deadlines;
+    private final @Nullable RequestAuditor auditor;
+    private final RandomGenerator random;
+
+    public ApiFrontend(Guards guards, RequestLimits limits, LargeRequests bodies, Router router, ResultWriter results,
+            RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
+            RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
+        this.guards = guards;
+        this.limits = limits;
+        this.bodies = bodies;
+        this.router = router;
+        this.results = results;
+        this.metrics = metrics;
+        this.goAwayChance = goAwayChance;
+        this.verbosity = verbosity;
+        this.deadlines = deadlines;
+        this.auditor = auditor;
+        this.random = random;
+    }
+
+    @Override
+    public void handle(HttpCall call) {
+        String auditId = auditId(call);
+        call.responseHeaders().set("Audit-Id", auditId).set("Cache-Control", "no-cache, private");
+        if (goAwayChance > 0 && random.nextDouble() < goAwayChance) {
+            call.closeConnectionGracefully();
+        }
+        RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
+        Runnable finished = metrics.started(call, info);
+        try {
+            serveInTime(call, info);
+        } catch (StatusException refused) {
+            if (!call.answered()) {
+                results.writeFailure(call, refused.status());
+            }
+        } catch (ChunkedBody.ClientGoneException gone) {
+            log.debug("{} {}: {}", call.method(), call.path(), gone.getMessage());
+        } catch (RuntimeException | Error broken) {
+            log.error("Request failed: {} {}, audit ID {}", call.method(), call.path(), auditId, broken);
+            AuditedResponse recorded = call.audit();
+            if (recorded != null) {
+                recorded.record().broken("request failed: " + broken);
+            }
+            if (!call.answered()) {
+                results.writeFailure(call, Status.internal("request failed, audit ID " + auditId));
+            }
+        } finally {
+            finished.run();
+            AuditedResponse recorded = call.audit();
+            if (recorded != null) {
+                recorded.handled();
+            }
+            report(call, info);
+        }
+    }
+
+    @Override
+    public String caller(HttpCall head) {
+        return authenticated(head).name();
+    }
+
+    /** Whatever an interrupted request ends with, its client hears that the time was up. */
+    private void serveInTime(HttpCall call, RequestInfo info) {
+        if (info.isLongRunning()) {
+            serve(call, info);
+            return;
+        }
+        try (RequestDeadlines.Running running = deadlines.begin(call.query().text("timeout"))) {
+            call.deadline(running);
+            try {
+                serve(call, info);
+            } catch (RuntimeException failure) {
+                if (running.isLate()) {
+                    metrics.terminated(call, info, 504);
+                    throw timeout();
+                }
+                throw failure;
+            }
+        }
+    }
+
+    private static StatusException timeout() {
+        return new StatusException(Status.of(StatusReason.TIMEOUT,
+                "Timeout: request did not complete within the allotted timeout"));
+    }
+
+    private static String auditId(HttpCall call) {
+        String sent = call.header("Audit-Id");
+        return sent.isEmpty() || sent.length() > MAX_AUDIT_ID_LENGTH
+                || !sent.chars().allMatch(c -> c > 0x20 && c < 0x7f)
+                        ? newAuditId()
+                        : sent;
+    }
+
+    /** A random UUID that only has to be unique: {@link UUID#randomUUID} reads from the system. */
+    private static String newAuditId() {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        return new UUID(random.nextLong() & ~0xf000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE).toString();
+    }
+
+    private void serve(HttpCall call, RequestInfo info) {
+        User user = actor(call, info, audited(call, info));
+        guards.credentials().remove(call.headers());
+        Authorizer.Attributes attributes = info.attributes(user);
+        if (!limits.admit(call, info, attributes)) {
+            metrics.terminated(call, info, 429);
+            return;
+        }
+        try {
+            boolean known = METHODS.contains(call.method())
+                    || info.isProxied() && call.method().equals("OPTIONS");
+            if (!known && info.isResource()) {
+                throw ResourceEndpoint.methodNotAllowed();
+            }
+            authorize(call, attributes);
+            int memory = bodies.take(call.body().length);
+            if (memory < 0) {
+                throw tooMany(call, info);
+            }
+            try {
+                router.route(call, info, user);
+            } finally {
+                bodies.give(memory);
+            }
+        } finally {
+            call.releaseSeats();
+        }
+    }
+
+    private StatusException tooMany(HttpCall call, RequestInfo info) {
+        metrics.terminated(call, info, 429);
+        return new StatusException(new Status(429, StatusReason.TOO_MANY_REQUESTS,
+                "Too many requests, please try again later.",
+                new Status.Details("", "", "", "", List.of(), 1)));
+    }
+
+    /** Who sends the request, once that is recorded. */
+    private User audited(HttpCall call, RequestInfo info) {
+        if (auditor == null) {
+            return authenticated(call);
+        }
+        User user;
+        try {
+            user = authenticated(call);
+        } catch (StatusException unknown) {
+            auditor.begin(call, info, null);
+            throw unknown;
+        }
+        auditor.begin(call, info, user);
+        return user;
+    }
+
+    private User authenticated(HttpCall call) {
+        FrontProxy proxy = guards.frontProxy();
+        User named = proxy == null ? null : proxy.user(call);
+        if (named != null) {
+            return named;
+        }
+        boolean verified = guards.certificates().verify(call.peerCertificates());
+        if (verified) {
+            metrics.identified(call.peerCertificates().getFirst());
+        }
+        String authorization = call.header("Authorization");
+        String token = authorization.regionMatches(true, 0, "Bearer ", 0, 7)
+                ? authorization.substring(7).strip()
+                : WebSocketHandshake.token(call);
+        User user = guards.authenticator().authenticate(new Authenticator.Credentials(
+                verified ? call.peerCertificates() : List.of(), token == null || token.isEmpty() ? null : token,
+                call.path()));
+        // A certificate that nobody vouches for is a wrong credential, not none.
+        boolean unknownCertificate = !verified && !call.peerCertificates().isEmpty();
+        if (user == null || unknownCertificate && user.equals(User.ANONYMOUS)) {
+            throw new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
+        }
+        return user;
+    }
+
+    /** Whom the request acts as: the user that its headers name, or else its sender. */
+    private User actor(HttpCall call, RequestInfo info, User sender) {
+        User wanted = ImpersonationHeaders.read(call);
+        if (wanted == null) {
+            return sender;
+        }
+        Impersonation.Impersonated other = guards.impersonation().apply(wanted, info.attributes(sender));
+        AuditedResponse recorded = call.audit();
+        if (recorded != null) {
+            recorded.record().actsAs(other.user(), other.constraint());
+        }
+        return other.user();
+    }
+
+    private void authorize(HttpCall call, Authorizer.Attributes request) {
+        Authorizer.Decision decision = guards.authorizer().authorize(request);
+        AuditedResponse recorded = call.audit();
+        if (recorded != null) {
+            recorded.record().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
+            recorded.record().annotate("authorization.k8s.io/reason", decision.reason());
+        }
+        if (!decision.allowed()) {
+            throw new StatusException(request.forbidden(decision.reason()));
+        }
+    }
+
+    /** A line for requests that failed on our side or took long; the query is left out, it may carry secrets. */
+    private void report(HttpCall call, RequestInfo info) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - call.startNanos());
+        int level = verbosity.level();
+        boolean wanted = call.status() >= 500 || level >= 6 || level >= 4 && call.status() >= 400;
+        if (wanted || millis >= SLOW_MILLIS && !info.verb().equals("watch")) {
+            log.info(wanted ? null : LogMarkers.MAY_FLOOD, "{} {} {} in {} ms from {}", call.method(), call.path(),
+                    call.status(), millis, call.remoteAddress());
+        }
+    }
+}

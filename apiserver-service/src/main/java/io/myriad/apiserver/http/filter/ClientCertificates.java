@@ -1,0 +1,118 @@
+package io.myriad.apiserver.http.filter;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXCertPathBuilderResult;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Verifies client certificates against the certificate authorities, including their extended key usage. Results are
+ * cached for a minute, because requests share connections.
+ */
+public final class ClientCertificates {
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String ANY_PURPOSE = "2.5.29.37.0";
+    private static final int MAX_REMEMBERED = 20_000;
+    private static final long REMEMBERED_MILLIS = 60_000;
+
+    private record Result(boolean good, long atMillis) {
+        /** Not after the clock was set back either: it was wrong when the result was found. */
+        boolean counts(long nowMillis) {
+            return nowMillis >= atMillis && nowMillis - atMillis < REMEMBERED_MILLIS;
+        }
+    }
+
+    /** Whom these authorities vouch for; other authorities begin anew. */
+    private record Trust(List<X509Certificate> authorities, Set<TrustAnchor> anchors,
+            Map<X509Certificate, Result> remembered) {
+        static Trust in(List<X509Certificate> authorities) {
+            return new Trust(authorities, authorities.stream().map(authority -> new TrustAnchor(authority, null))
+                    .collect(Collectors.toUnmodifiableSet()), new ConcurrentHashMap<>());
+        }
+    }
+
+    private final Supplier<List<X509Certificate>> authorities;
+    private final InstantSource clock;
+    private volatile Trust trust;
+
+    /** @param authorities those that count now */
+    public ClientCertificates(Supplier<List<X509Certificate>> authorities, InstantSource clock) {
+        this.authorities = authorities;
+        this.clock = clock;
+        this.trust = Trust.in(authorities.get());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The list is another one after each change of the file.
+    private Trust trust() {
+        List<X509Certificate> now = authorities.get();
+        Trust known = trust;
+        if (known.authorities != now) {
+            known = Trust.in(now);
+            trust = known;
+        }
+        return known;
+    }
+
+    /** Whether the chain, leaf first, leads to an authority and is valid now. */
+    boolean verify(List<X509Certificate> chain) {
+        Trust current = trust();
+        if (chain.isEmpty() || current.anchors.isEmpty()) {
+            return false;
+        }
+        long now = clock.millis();
+        Map<X509Certificate, Result> remembered = current.remembered;
+        Result known = remembered.get(chain.getFirst());
+        if (known != null && known.counts(now)) {
+            return known.good();
+        }
+        boolean good = build(chain, current.anchors, now);
+        if (remembered.size() >= MAX_REMEMBERED) {
+            remembered.clear();
+        }
+        remembered.put(chain.getFirst(), new Result(good, now));
+        return good;
+    }
+
+    /** An authority that names purposes may not certify others. */
+    private static boolean isForClients(X509Certificate certificate) throws CertificateParsingException {
+        List<String> purposes = certificate.getExtendedKeyUsage();
+        return purposes == null || purposes.contains(CLIENT_AUTH) || purposes.contains(ANY_PURPOSE);
+    }
+
+    private static boolean build(List<X509Certificate> chain, Set<TrustAnchor> anchors, long nowMillis) {
+        try {
+            X509CertSelector leaf = new X509CertSelector();
+            leaf.setCertificate(chain.getFirst());
+            PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, leaf);
+            parameters.addCertStore(
+                    CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(new Date(nowMillis));
+            PKIXCertPathBuilderResult result = (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX")
+                    .build(parameters);
+            for (Certificate certificate : result.getCertPath().getCertificates()) {
+                if (!isForClients((X509Certificate) certificate)) {
+                    return false;
+                }
+            }
+            return isForClients(result.getTrustAnchor().getTrustedCert());
+        } catch (GeneralSecurityException notTrusted) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.myriad.apiserver.http.filter;
+
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.proxy.HeaderValues;
+import io.myriad.certificates.CertificateSubject;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * Authenticates users by the headers of an authenticating proxy ({@code --requestheader-*}), accepted only over
+ * connections with the proxy's client certificate.
+ */
+public final class FrontProxy {
+    private final ClientCertificates certificates;
+    private final List<String> allowedNames;
+    private final List<String> userHeaders;
+    private final List<String> uidHeaders;
+    private final List<String> groupHeaders;
+    private final List<String> extraPrefixes;
+
+    public FrontProxy(ClientCertificates certificates, List<String> allowedNames, List<String> userHeaders,
+            List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {
+        this.certificates = certificates;
+        this.allowedNames = allowedNames;
+        this.userHeaders = userHeaders;
+        this.uidHeaders = uidHeaders;
+        this.groupHeaders = groupHeaders;
+        this.extraPrefixes = extraPrefixes.stream().map(prefix -> prefix.toLowerCase(Locale.ROOT)).toList();
+    }
+
+    /** The user that the headers name, or null when there is none or the connection is not the proxy's. */
+    @Nullable
+    User user(HttpCall call) {
+        String name = first(call, userHeaders);
+        if (name.isEmpty() || !isProxy(call)) {
+            return null;
+        }
+        List<String> groups = new ArrayList<>();
+        for (String header : groupHeaders) {
+            groups.addAll(all(call, header));
+        }
+        if (!groups.contains("system:authenticated")) {
+            groups.add("system:authenticated");
+        }
+        return new User(name, first(call, uidHeaders), List.copyOf(groups), extra(call, extraPrefixes));
+    }
+
+    private boolean isProxy(HttpCall call) {
+        return certificates.verify(call.peerCertificates()) && (allowedNames.isEmpty()
+                || allowedNames.contains(commonName(call.peerCertificates().getFirst())));
+    }
+
+    private static String commonName(X509Certificate certificate) {
+        try {
+            return CertificateSubject.of(certificate)
+                    .commonName();
+        } catch (IllegalArgumentException unreadable) {
+            return "";
+        }
+    }
+
+    private static String first(HttpCall call, List<String> headers) {
+        for (String header : headers) {
+            String value = call.header(header);
+            if (!value.isEmpty()) {
+                return HeaderValues.decode(value);
+            }
+        }
+        return "";
+    }
+
+    /** The texts in all headers of a name. */
+    static List<String> all(HttpCall call, String header) {
+        return call.headers().getAll(header).stream().map(HeaderValues::decode).toList();
+    }
+
+    /** What headers with one of these prefixes, in lower case, say of a user. */
+    static Map<String, List<String>> extra(HttpCall call, List<String> prefixes) {
+        Map<String, List<String>> extra = new LinkedHashMap<>();
+        for (Map.Entry<String, String> header : call.headers()) {
+            String name = header.getKey().toLowerCase(Locale.ROOT);
+            for (String prefix : prefixes) {
+                if (name.startsWith(prefix)) {
+                    String key = Url.unescape(name.substring(prefix.length()), false);
+                    extra.computeIfAbsent(key == null ? name.substring(prefix.length()) : key,
+                            any -> new ArrayList<>(1)).add(HeaderValues.decode(header.getValue()));
+                }
+            }
+        }
+        return extra;
+    }
+}

@@ -1,0 +1,10 @@
+package io.myriad.apiserver.http.filter;
+
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** How a front proxy names users; see {@code --requestheader-*}. */
+public record RequestHeaderConfig(Supplier<List<X509Certificate>> authorities, List<String> allowedNames,
+        List<String> userHeaders,
+        List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {}

@@ -1,0 +1,259 @@
+package io.myriad.apiserver.http.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Resource;
+import io.myriad.apiserver.http.call.Deprecations;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.registry.CustomKind;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.metrics.MetricsText;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+
+
+/** Request metrics with the names and labels of kube-apiserver, so that its dashboards and alerts work unchanged. */
+public final class MeterRequestMetrics implements RequestMetrics {
+    /** The bounds of upstream's request duration histogram, in milliseconds. */
+    private static final Duration[] DURATIONS = millis(5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000,
+            3000, 4000, 5000, 6000, 8000, 10000, 15000, 20000, 30000, 45000, 60000);
+    /** Those of the histogram from which service levels are calculated. */
+    private static final Duration[] SERVICE_DURATIONS = Arrays.copyOfRange(DURATIONS, 2, DURATIONS.length);
+    /** From those that have ended to a year. */
+    private static final double[] CERTIFICATE_SECONDS = {MetricsText.ZERO_BOUND, 1800, 3600, 7200, 21_600, 43_200,
+            86_400, 172_800, 345_600,
+            604_800, 2_592_000, 7_776_000, 15_552_000, 31_104_000};
+    private static final double[] SIZES = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
+    private static final GroupVersionResource NO_RESOURCE = new GroupVersionResource("", "", "");
+
+    private record Key(String verb, GroupVersionResource resource, String subresource, String scope, String dryRun,
+            int code) {
+        Tags tags() {
+            Tags tags = MeterRequestMetrics.tags(verb, resource, subresource, scope);
+            // Upstream counts health checks for no component.
+            return subresource.startsWith("/") ? tags.and("component", "") : tags;
+        }
+    }
+
+    /**
+     * @param service the duration without waits in queues and for webhooks; null for dry runs
+     * @param sizes the lengths of answers; null for writes
+     */
+    private record Meters(Timer duration, @Nullable Timer service, @Nullable DistributionSummary sizes,
+            Counter total) {}
+
+    private final MeterRegistry registry;
+    private final AtomicInteger reading = new AtomicInteger();
+    private final AtomicInteger writing = new AtomicInteger();
+    private final ResourceCatalog catalog;
+    private final InstantSource clock;
+    private final DistributionSummary certificateSeconds;
+    private final Map<Key, Meters> meters = new ConcurrentHashMap<>();
+    private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
+    private final Map<Key, Counter> terminations = new ConcurrentHashMap<>();
+    private final Map<String, Counter> dropped = new ConcurrentHashMap<>();
+    /** Requested APIs that will be removed, each with its group and resource. */
+    private final Map<Tags, String> deprecated = new ConcurrentHashMap<>();
+
+    public MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
+        this.registry = registry;
+        this.catalog = catalog;
+        this.clock = clock;
+        this.certificateSeconds = DistributionSummary.builder("apiserver_client_certificate_expiration_seconds")
+                .serviceLevelObjectives(CERTIFICATE_SECONDS).register(registry);
+        Gauge.builder("apiserver_current_inflight_requests", reading, AtomicInteger::get)
+                .tag("request_kind", "readOnly").register(registry);
+        Gauge.builder("apiserver_current_inflight_requests", writing, AtomicInteger::get)
+                .tag("request_kind", "mutating").register(registry);
+        catalog.onDeletion(this::forget);
+    }
+
+    /** Removes all series of a deleted custom resource, those of its watches, cache and conversions too. */
+    private void forget(String groupResource) {
+        for (Meter meter : registry.getMeters()) {
+            Meter.Id id = meter.getId();
+            if (groupResource.equals(id.getTag("resource") + "." + id.getTag("group"))
+                    || groupResource.equals(id.getTag("crd_name"))) {
+                registry.remove(meter);
+            }
+        }
+        for (Map<Key, ?> known : List.of(meters, connections, terminations)) {
+            known.keySet().removeIf(key -> key.resource.groupResource().equals(groupResource));
+        }
+        deprecated.values().removeIf(groupResource::equals);
+    }
+
+    private static Duration[] millis(long... bounds) {
+        Duration[] durations = new Duration[bounds.length];
+        for (int i = 0; i < bounds.length; i++) {
+            durations[i] = Duration.ofMillis(bounds[i]);
+        }
+        return durations;
+    }
+
+    private static Tags tags(String verb, GroupVersionResource resource, String subresource, String scope) {
+        return Tags.of("verb", verb, "group", resource.group(), "version", resource.version(), "resource",
+                resource.resource(), "subresource", subresource, "scope", scope, "component", "apiserver");
+    }
+
+    /** A gauge of requests that go on as long as the client likes. */
+    static AtomicInteger running(MeterRegistry registry, String verb, GroupVersionResource resource,
+            String subresource, String scope) {
+        AtomicInteger number = new AtomicInteger();
+        Gauge.builder("apiserver_longrunning_requests", number, AtomicInteger::get)
+                .tags(tags(verb, resource, subresource, scope)).strongReference(true).register(registry);
+        return number;
+    }
+
+    @Override
+    public Runnable started(HttpCall call, RequestInfo info) {
+        AtomicInteger inFlight = inFlight(call, info);
+        inFlight.incrementAndGet();
+        return () -> {
+            inFlight.decrementAndGet();
+            Meters counted = meters.computeIfAbsent(key(call, info, call.status()), this::register);
+            counted.total().increment();
+            if (info.verb().equals("watch")) {
+                return;
+            }
+            long nanos = System.nanoTime() - call.startNanos();
+            counted.duration().record(nanos, TimeUnit.NANOSECONDS);
+            if (counted.service() != null) {
+                counted.service().record(nanos - call.warnings().waitedNanos(), TimeUnit.NANOSECONDS);
+            }
+            if (counted.sizes() != null) {
+                counted.sizes().record(call.sentBytes());
+            }
+        };
+    }
+
+    /** Watches go on when their handler has returned: {@link WatchMetrics} counts them. */
+    private AtomicInteger inFlight(HttpCall call, RequestInfo info) {
+        if (info.isLongRunning() && !info.verb().equals("watch")) {
+            return connections.computeIfAbsent(key(call, info, 0),
+                    key -> running(registry, key.verb, key.resource, key.subresource, key.scope));
+        }
+        return isReading(info) ? reading : writing;
+    }
+
+    private static boolean isReading(RequestInfo info) {
+        return switch (info.verb()) {
+            case "get", "list", "watch" -> true;
+            default -> false;
+        };
+    }
+
+    private Key key(HttpCall call, RequestInfo info, int code) {
+        String verb = verb(call, info);
+        if (!info.isResource()) {
+            return new Key(verb, NO_RESOURCE, RequestInfo.HEALTH_PATHS.contains(info.path()) ? info.path() : "", "", "",
+                    code);
+        }
+        String dryRun = isReading(info) || !call.query().has("dryRun") ? "" : dryRun(call);
+        Resource resource = resource(info);
+        return resource == null || !info.subresource().isEmpty() && resource.subresource(info.subresource()) == null
+                ? new Key(verb, NO_RESOURCE, "", info.scope(), dryRun, code)
+                : new Key(verb, resource.name(), info.subresource(), info.scope(), dryRun, code);
+    }
+
+    private static String dryRun(HttpCall call) {
+        return call.query().all("dryRun").stream().allMatch("All"::equals) ? "All" : "invalid";
+    }
+
+    private static String verb(HttpCall call, RequestInfo info) {
+        if (info.isLongRunning() && !info.verb().equals("watch")) {
+            return "CONNECT";
+        }
+        return switch (info.verb()) {
+            case "get" -> "GET";
+            case "list" -> "LIST";
+            case "watch" -> "WATCH";
+            case "create", "post" -> "POST";
+            case "update", "put" -> "PUT";
+            case "patch" -> call.header("Content-Type").startsWith("application/apply-patch") ? "APPLY" : "PATCH";
+            case "delete" -> "DELETE";
+            case "deletecollection" -> "DELETECOLLECTION";
+            default -> "other";
+        };
+    }
+
+    /** What a client cannot invent, or null: names of resources that are not served would make endless series. */
+    private @Nullable Resource resource(RequestInfo info) {
+        GroupVersionResource name = new GroupVersionResource(info.group(), info.version(), info.resource());
+        ResourceCatalog.State state = catalog.state();
+        ServedResource served = state.served(name);
+        return served != null ? served.resource() : state.virtual().get(name);
+    }
+
+    private Meters register(Key key) {
+        reportDeprecation(key);
+        Tags tags = key.tags();
+        Tags dryRun = tags.and("dry_run", key.dryRun);
+        boolean reads = key.verb.equals("GET") || key.verb.equals("LIST");
+        return new Meters(
+                Timer.builder("apiserver_request_duration_seconds").tags(dryRun).serviceLevelObjectives(DURATIONS)
+                        .register(registry),
+                key.dryRun.isEmpty()
+                        ? Timer.builder("apiserver_request_sli_duration_seconds").tags(tags)
+                                .serviceLevelObjectives(SERVICE_DURATIONS).register(registry)
+                        : null,
+                reads
+                        ? DistributionSummary.builder("apiserver_response_sizes").tags(tags)
+                                .serviceLevelObjectives(SIZES).register(registry)
+                        : null,
+                Counter.builder("apiserver_request_total").tags(dryRun).tag("code", Integer.toString(key.code))
+                        .register(registry));
+    }
+
+    /** Tells who will have to change something before the next upgrade. */
+    private void reportDeprecation(Key key) {
+        GroupVersionResource name = key.resource;
+        ServedResource served = catalog.state().served(name);
+        Resource resource = served != null ? served.resource() : catalog.state().virtual().get(name);
+        String removed = resource == null ? null : Deprecations.removed(resource);
+        if (removed == null && served != null && served.customKind() instanceof CustomKind kind
+                && !kind.deprecationWarning().isEmpty()) {
+            removed = "";
+        }
+        Tags tags = Tags.of("group", name.group(), "version", name.version(), "resource", name.resource(),
+                "subresource",
+                key.subresource, "removed_release", removed == null ? "" : removed);
+        if (removed != null && deprecated.putIfAbsent(tags, name.groupResource()) == null) {
+            Gauge.builder("apiserver_requested_deprecated_apis", () -> 1).tags(tags).register(registry);
+        }
+    }
+
+    @Override
+    public void identified(X509Certificate certificate) {
+        certificateSeconds.record(Math.max(0, (certificate.getNotAfter().getTime() - clock.millis()) / 1e3));
+    }
+
+    @Override
+    public void terminated(HttpCall call, RequestInfo info, int code) {
+        terminations.computeIfAbsent(key(call, info, code),
+                key -> registry.counter("apiserver_request_terminations_total",
+                        key.tags().and("code", Integer.toString(key.code))))
+                .increment();
+        if (code == 429) {
+            dropped.computeIfAbsent(isReading(info) ? "readOnly" : "mutating",
+                    kind -> registry.counter("apiserver_dropped_requests_total", "request_kind", kind)).increment();
+        }
+    }
+}

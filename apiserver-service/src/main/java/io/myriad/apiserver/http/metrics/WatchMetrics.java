@@ -1,0 +1,76 @@
+package io.myriad.apiserver.http.metrics;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.apiserver.registry.ResourceCatalog;
+
+/** Counts watches and what they send, with the names, labels and buckets of kube-apiserver. Thread-safe. */
+public final class WatchMetrics {
+    /** From 1 KiB, twice as much each time. */
+    private static final double[] SIZES = IntStream.range(0, 8).mapToDouble(i -> 1024 << i).toArray();
+    private static final Duration[] INITIAL = DoubleStream.of(0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5,
+            6, 8, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300)
+            .mapToObj(seconds -> Duration.ofMillis((long) (seconds * 1000))).toArray(Duration[]::new);
+
+    private record Key(GroupVersionResource resource, String scope) {}
+
+    /**
+     * What is counted of the watches of a resource that have the same scope. A watch gets it when it begins, so that
+     * its events look nothing up.
+     *
+     * @param running how many there are
+     * @param eventBytes the lengths of events
+     * @param initial how long it takes to send the objects that exist to those who ask for them
+     */
+    public record Counted(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
+
+    private final MeterRegistry registry;
+    private final Map<Key, Counted> counted = new ConcurrentHashMap<>();
+    private final Map<GroupVersionResource, DistributionSummary> eventBytes = new ConcurrentHashMap<>();
+
+    public WatchMetrics(MeterRegistry registry, ResourceCatalog catalog) {
+        this.registry = registry;
+        catalog.onDeletion(this::forget);
+    }
+
+    /** Forgets a deleted custom resource, so that its meters are registered anew if it is defined again. */
+    private void forget(String groupResource) {
+        counted.keySet().removeIf(key -> key.resource.groupResource().equals(groupResource));
+        eventBytes.keySet().removeIf(resource -> resource.groupResource().equals(groupResource));
+    }
+
+    public Counted of(GroupVersionResource resource, String scope) {
+        return counted.computeIfAbsent(new Key(resource, scope), this::register);
+    }
+
+    private Counted register(Key key) {
+        Tags resource = Tags.of("group", key.resource.group(), "version", key.resource.version(), "resource",
+                key.resource.resource());
+        return new Counted(
+                MeterRequestMetrics.running(registry, "WATCH", key.resource, "", key.scope),
+                eventBytes.computeIfAbsent(key.resource, first -> events(resource)),
+                Timer.builder("apiserver_watch_list_duration_seconds").tags(resource).tag("scope", key.scope)
+                        .serviceLevelObjectives(INITIAL).register(registry));
+    }
+
+    /** Events are counted by resource, whatever the scope of their watches. */
+    private DistributionSummary events(Tags resource) {
+        DistributionSummary bytes = DistributionSummary.builder("apiserver_watch_events_sizes").tags(resource)
+                .serviceLevelObjectives(SIZES).register(registry);
+        FunctionCounter.builder("apiserver_watch_events_total", bytes, DistributionSummary::count).tags(resource)
+                .register(registry);
+        return bytes;
+    }
+}

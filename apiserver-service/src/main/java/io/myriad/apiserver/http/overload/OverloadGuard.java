@@ -1,0 +1,76 @@
+package io.myriad.apiserver.http.overload;
+
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.myriad.apiserver.isolation.Isolated;
+
+/**
+ * Measures the load of the server, and keeps it from falling: above one threshold requests are refused, above a higher
+ * one connections are closed too, some each time. Thread-safe.
+ */
+public final class OverloadGuard implements AutoCloseable {
+    /** From here on requests get status 429. */
+    static final Load REFUSING = new Load(60, 2_000, 1_000, 92);
+    /** From here on connections are closed, and no new ones accepted. */
+    static final Load CLOSING = new Load(80, 10_000, 5_000, 97);
+    private static final long INTERVAL_MILLIS = 500;
+    private static final Logger log = LoggerFactory.getLogger(OverloadGuard.class);
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("overload").factory());
+    private volatile Load load = Load.NONE;
+
+    /**
+     * Begins to measure.
+     *
+     * @param buffersPercent see {@link Load}
+     * @param queue where requests wait for a thread
+     * @param loops the event loops
+     * @param heapPercent see {@link Load}
+     * @param closing told each time whether there is too much load for the connections that there are
+     */
+    public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops, IntSupplier heapPercent,
+            Consumer<Boolean> closing) {
+        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "measure the load", () -> {
+            queue.probe();
+            loops.forEach(StandingDelay::probe);
+            measured(new Load(buffersPercent.getAsInt(), queue.millis(),
+                    loops.stream().mapToLong(StandingDelay::millis).max().orElse(0), heapPercent.getAsInt()));
+            closing.accept(load.exceeds(CLOSING));
+        }), INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    void measured(Load now) {
+        Load before = load;
+        load = now;
+        if (now.exceeds(CLOSING) && !before.exceeds(CLOSING)) {
+            log.warn("Overloaded, closing connections: {}", now);
+        } else if (now.exceeds(REFUSING) && !before.exceeds(REFUSING)) {
+            log.warn("Overloaded, rejecting requests: {}", now);
+        } else if (before.exceeds(REFUSING) && !now.exceeds(REFUSING)) {
+            log.info("No longer overloaded, accepting requests");
+        }
+    }
+
+    public Load load() {
+        return load;
+    }
+
+    /** Whether requests are refused, but for those that are always served. */
+    boolean refuses() {
+        return load.exceeds(REFUSING);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

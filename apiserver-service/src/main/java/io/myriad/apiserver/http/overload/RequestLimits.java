@@ -1,0 +1,114 @@
+package io.myriad.apiserver.http.overload;
+
+import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.flowcontrol.Flow;
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.PlainText;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
+import java.util.function.ToLongFunction;
+
+
+
+/**
+ * Takes seats for requests, as many as they are expected to cost, and rejects those that get none. Watches keep theirs
+ * until they have sent their initial events; requests that reach into containers need none.
+ *
+ * <p>A request that waits is a parked virtual thread with its body. The queues of its priority level limit how many there
+ * are, and a budget what their bodies take.
+ */
+public final class RequestLimits {
+    /** How many objects a client gets for one seat. */
+    private static final int OBJECTS_PER_SEAT = 100;
+    private static final int MOST_SEATS = 10;
+
+    private final FlowControl control;
+    private final ToLongFunction<RequestInfo> objects;
+    private final BodyBudget waitingBodies;
+    private final Duration patience;
+    private final OverloadGuard overload;
+
+    /**
+     * @param objects how many objects a list without a selector has, as far as that is known at once
+     * @param waitingBodies memory for the bodies of requests that wait
+     * @param patience how long a request waits at most
+     * @param overload says when the server has too much to do for any request
+     */
+    public RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
+            Duration patience, OverloadGuard overload) {
+        this.control = control;
+        this.objects = objects;
+        this.waitingBodies = waitingBodies;
+        this.patience = patience;
+        this.overload = overload;
+    }
+
+    /** Gives the call its seats. Answers it and returns false if there are none. May wait. */
+    public boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request) {
+        if (info.isLongRunning() && !info.verb().equals("watch")) {
+            return true;
+        }
+        Flow flow = control.classify(request);
+        HttpHeaders headers = call.responseHeaders();
+        if (!flow.schemaUid().isEmpty()) {
+            headers.set("X-Kubernetes-Pf-Flowschema-Uid", flow.schemaUid());
+        }
+        if (!flow.levelUid().isEmpty()) {
+            headers.set("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
+        }
+        Flow.Seats seats = overload.refuses() && !flow.isVital()
+                ? null
+                : flow.take(request, Math.min(seats(call, info), flow.widest()));
+        if (seats == null || seats.waits() && !await(seats, request.user().name(), call)) {
+            headers.setInt("Retry-After", flow.retrySeconds());
+            PlainText.respond(call, 429, "Too many requests, please try again later.\n", true);
+            return false;
+        }
+        call.seats(seats);
+        return true;
+    }
+
+    private boolean await(Flow.Seats seats, String user, HttpCall call) {
+        int length = call.body().length;
+        int bodyBytes = length <= LargeRequests.SMALL_BYTES ? 0 : length;
+        if (!waitingBodies.take(user, bodyBytes)) {
+            return seats.await(Duration.ZERO);
+        }
+        long start = System.nanoTime();
+        try {
+            return seats.await(patience);
+        } finally {
+            call.warnings().waited(System.nanoTime() - start);
+            waitingBodies.give(user, bodyBytes);
+        }
+    }
+
+    /** What a request is expected to cost. */
+    private int seats(HttpCall call, RequestInfo info) {
+        boolean lists = info.verb().equals("list") || info.verb().equals("watch") && sendsObjects(call);
+        // A field selector has an index, and selects few objects: the pods of a node.
+        if (!lists || !info.name().isEmpty() || !info.fieldSelector().isEmpty()) {
+            return 1;
+        }
+        long listed = Math.min(objects.applyAsLong(info), limit(call));
+        return (int) Math.clamp(Math.ceilDiv(listed, OBJECTS_PER_SEAT), 1, MOST_SEATS);
+    }
+
+    /** Whether a watch begins with all objects. */
+    private static boolean sendsObjects(HttpCall call) {
+        String version = call.query().text("resourceVersion");
+        return version.isEmpty() || version.equals("0") || call.query().flag("sendInitialEvents");
+    }
+
+    private static long limit(HttpCall call) {
+        String text = call.query().text("limit");
+        try {
+            long limit = text.isEmpty() ? 0 : Long.parseLong(text);
+            return limit > 0 ? limit : Long.MAX_VALUE;
+        } catch (NumberFormatException rejectedLater) {
+            return 1;
+        }
+    }
+}

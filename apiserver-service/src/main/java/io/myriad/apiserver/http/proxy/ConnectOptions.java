@@ -1,0 +1,48 @@
+package io.myriad.apiserver.http.proxy;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.schema.Field;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Shape;
+import io.myriad.apiserver.http.call.QueryParameters;
+import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** What a client wants of a connection into a pod, a service or a node, as the object that admission sees. */
+public final class ConnectOptions {
+    /** True unless the query says otherwise. */
+    private static final Set<String> OUTPUTS = Set.of("stdout", "stderr");
+
+    private ConnectOptions() {}
+
+    /**
+     * Reads the options from a query.
+     *
+     * @param rest the path behind {@code proxy}, without a leading slash
+     * @param type the type of {@code kind}
+     */
+    public static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {
+        ObjectNode options = JsonNodeFactory.instance.objectNode().put("kind", kind.kind()).put("apiVersion",
+                kind.apiVersion());
+        for (Field field : type.fields()) {
+            String name = field.name();
+            if (name.equals("path")) {
+                options.put(name, "/" + rest);
+            } else if (field.shape() instanceof Shape.ListOf && query.has(name)) {
+                ArrayNode values = options.putArray(name);
+                query.all(name).forEach(values::add);
+            } else if (field.shape() instanceof Shape.Scalar scalar && scalar.kind() == Shape.ScalarKind.BOOLEAN) {
+                if (query.has(name) ? query.flag(name) : OUTPUTS.contains(name)) {
+                    options.put(name, true);
+                }
+            } else if (query.has(name) && !options.has(name)) {
+                options.put(name, query.text(name));
+            }
+        }
+        return options;
+    }
+}

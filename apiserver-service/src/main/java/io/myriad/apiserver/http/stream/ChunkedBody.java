@@ -1,0 +1,96 @@
+package io.myriad.apiserver.http.stream;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.myriad.api.codec.ByteSink;
+
+/**
+ * Writes a large body from a virtual thread in pooled chunks. Only a few chunks are in flight, so that a slow client
+ * occupies a few megabytes at most. Clients that stop reading are disconnected.
+ */
+public final class ChunkedBody implements ByteSink {
+    /** What ends the writing when client disconnected. */
+    public static final class ClientGoneException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public ClientGoneException(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    private static final int CHUNKS_UNDER_WAY = 8;
+    private static final int STALL_TIMEOUT_SECONDS = 60;
+
+    private final ResponseStream stream;
+    private final Semaphore permits = new Semaphore(CHUNKS_UNDER_WAY);
+    private final ChunkSink gathered;
+    private long written;
+
+    public ChunkedBody(ResponseStream stream) {
+        this.stream = stream;
+        this.gathered = new ChunkSink(stream, this::send);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        written += length;
+        gathered.write(bytes, offset, length);
+    }
+
+    @Override
+    public void write(int b) {
+        written++;
+        gathered.write(b);
+    }
+
+    /** How many bytes were written, without those in chunks from elsewhere. */
+    public long written() {
+        return written;
+    }
+
+    /** Gathers a part of the body in chunks, on any thread. They are for {@link #send} when it is their turn. */
+    public ChunkSink part(Consumer<BodyChunk> full) {
+        return new ChunkSink(stream, full);
+    }
+
+    /** Sends a chunk that was filled elsewhere, after what has been sent before. */
+    public void send(BodyChunk full) {
+        try {
+            if (!permits.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                full.drop();
+                throw new ClientGoneException("client stopped reading for " + STALL_TIMEOUT_SECONDS + " s");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            full.drop();
+            throw new ClientGoneException("interrupted");
+        }
+        if (stream.closed()) {
+            full.drop();
+            throw new ClientGoneException("client disconnected");
+        }
+        full.send(permits::release);
+        // Nothing takes the processor from a virtual thread: short requests would wait until a large list is written.
+        Thread.yield();
+    }
+
+    /** Sends what has been gathered so far. */
+    public void flush() {
+        gathered.flush();
+    }
+
+    /** Sends what is left and ends the body. */
+    public void end() {
+        gathered.flush();
+        gathered.drop();
+        stream.end();
+    }
+
+    /** Gives up: the client sees a body that is not whole. */
+    public void abort() {
+        gathered.drop();
+        stream.abort();
+    }
+}

@@ -1,0 +1,80 @@
+package io.myriad.apiserver.http.stream;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.apiserver.proxy.BackendRequest;
+
+/**
+ * Hands what a client sends from the event loop to a thread that forwards it to a backend. The channel is not read
+ * while that thread lags behind.
+ */
+public final class ClientInput implements BackendRequest.Body {
+    /** With this many pieces waiting, reading stops. */
+    private static final int MAX_PIECES = 16;
+    private static final byte[] END = new byte[0];
+    private static final byte[] TRUNCATED = new byte[0];
+
+    private final Channel channel;
+    private final long length;
+    private final BlockingQueue<byte[]> pieces = new LinkedBlockingQueue<>();
+    private boolean discarding;
+
+    /** @param length how many bytes the client has announced, or -1 */
+    public ClientInput(Channel channel, long length) {
+        this.channel = channel;
+        this.length = length;
+    }
+
+    public long length() {
+        return length;
+    }
+
+    /** Adds a copy of a piece. On the event loop. */
+    public void add(ByteBuf piece) {
+        if (!discarding && piece.isReadable()) {
+            pieces.add(ByteBufUtil.getBytes(piece));
+            if (pieces.size() >= MAX_PIECES) {
+                channel.config().setAutoRead(false);
+            }
+        }
+    }
+
+    /** The input is complete. */
+    public void end() {
+        pieces.add(END);
+    }
+
+    /** Fails the reader, and drops all further input. On the event loop. */
+    public void discard() {
+        discarding = true;
+        pieces.clear();
+        pieces.add(TRUNCATED);
+        channel.config().setAutoRead(true);
+    }
+
+    @Override
+    public byte @Nullable [] next() throws IOException {
+        try {
+            byte[] piece = pieces.take();
+            if (piece == TRUNCATED) {
+                throw new IOException("unexpected EOF");
+            }
+            if (pieces.isEmpty()) {
+                // On the event loop, so that it cannot overtake the pause in add.
+                channel.eventLoop().execute(() -> channel.config().setAutoRead(pieces.size() < MAX_PIECES));
+            }
+            return piece == END ? null : piece;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.myriad.apiserver.http.stream;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.base64.Base64;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A streamed body over an HTTP/1.1 connection or an HTTP/2 stream, or the messages of a WebSocket; flushes go to the
+ * connection, not to the stream.
+ */
+public final class NettyStream implements ResponseStream {
+    /** What pieces and the end become on the wire. */
+    public enum Form {
+        /** Parts of an HTTP body. */
+        BODY,
+        /** A WebSocket's messages of text, one a piece. */
+        TEXT_MESSAGES,
+        /** A WebSocket's binary messages, one a piece. */
+        BINARY_MESSAGES,
+        /** A WebSocket's messages of text, one a piece, which is encoded in base 64. */
+        BASE64_MESSAGES,
+        /** Bytes of another protocol, which only client and the other server understand. */
+        TUNNEL;
+
+        private Object piece(ByteBuf data) {
+            return switch (this) {
+                case BODY -> new DefaultHttpContent(data);
+                case TEXT_MESSAGES -> new TextWebSocketFrame(data);
+                case BINARY_MESSAGES -> new BinaryWebSocketFrame(data);
+                case BASE64_MESSAGES -> {
+                    try {
+                        yield new TextWebSocketFrame(Base64.encode(data, false));
+                    } finally {
+                        data.release();
+                    }
+                }
+                case TUNNEL -> data;
+            };
+        }
+
+        private Object end() {
+            return switch (this) {
+                case BODY -> LastHttpContent.EMPTY_LAST_CONTENT;
+                case TEXT_MESSAGES, BINARY_MESSAGES, BASE64_MESSAGES ->
+                    new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE.code(), "");
+                case TUNNEL -> Unpooled.EMPTY_BUFFER;
+            };
+        }
+    }
+
+    private final ChannelHandlerContext context;
+    private final Channel connection;
+    private final Form form;
+    private final Runnable ended;
+    private final AtomicInteger flushes = new AtomicInteger();
+    private volatile boolean closed;
+    private boolean over;
+    private @Nullable Runnable onWritable;
+    private @Nullable Runnable onClosed;
+
+    public NettyStream(ChannelHandlerContext context, Channel connection, Form form, Runnable ended) {
+        this.context = context;
+        this.connection = connection;
+        this.form = form;
+        this.ended = ended;
+    }
+
+    @Override
+    public EventLoop loop() {
+        return connection.eventLoop();
+    }
+
+    @Override
+    public boolean writable() {
+        return context.channel().isWritable();
+    }
+
+    @Override
+    public boolean closed() {
+        return closed;
+    }
+
+    @Override
+    public boolean keepsPieces() {
+        return form != Form.BODY && form != Form.TUNNEL;
+    }
+
+    @Override
+    public void write(ByteBuf data) {
+        context.write(form.piece(data));
+    }
+
+    @Override
+    public void write(ByteBuf data, Runnable sent) {
+        context.write(form.piece(data)).addListener(done -> sent.run());
+    }
+
+    @Override
+    public BodyChunk newChunk() {
+        return form == Form.BODY && context.channel() instanceof Http2StreamChannel child
+                ? new FramedChunk(connection, child.stream().id())
+                : new PlainChunk(this);
+    }
+
+    @Override
+    public void flush() {
+        // A flush from outside is a task of its own: many in a row become two.
+        if (connection.eventLoop().inEventLoop()) {
+            connection.flush();
+        } else if (flushes.getAndIncrement() == 0) {
+            connection.eventLoop().execute(() -> {
+                connection.flush();
+                if (flushes.getAndSet(0) > 1) {
+                    // The writes of the later flushes are queued behind this task.
+                    connection.eventLoop().execute(connection::flush);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void end() {
+        context.executor().execute(() -> {
+            if (!over) {
+                over = true;
+                context.writeAndFlush(form.end());
+                ended.run();
+            }
+        });
+    }
+
+    @Override
+    public void abort() {
+        context.executor().execute(() -> {
+            if (over) {
+                return;
+            }
+            over = true;
+            closed = true;
+            if (context.channel() instanceof Http2StreamChannel child) {
+                child.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
+            }
+            context.close();
+        });
+    }
+
+    @Override
+    public Object connection() {
+        return connection;
+    }
+
+    @Override
+    public void onWritable(Runnable action) {
+        context.executor().execute(() -> onWritable = action);
+    }
+
+    @Override
+    public void onClosed(Runnable action) {
+        context.executor().execute(() -> {
+            if (closed) {
+                action.run();
+            } else {
+                onClosed = action;
+            }
+        });
+    }
+
+    /** The channel takes more again. On the event loop. */
+    public void becameWritable() {
+        if (onWritable != null) {
+            onWritable.run();
+        }
+    }
+
+    /** The client is gone. On the event loop. */
+    public void lost() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (!over && onClosed != null) {
+            onClosed.run();
+        }
+    }
+}

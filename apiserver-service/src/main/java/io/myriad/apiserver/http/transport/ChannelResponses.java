@@ -1,0 +1,243 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.http.stream.ResponseWriter;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.util.concurrent.Future;
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+
+/**
+ * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of {@link ResponseWriter}
+ * may be called from any thread, the others on the channel's event loop.
+ */
+final class ChannelResponses implements ResponseWriter {
+    private final ChannelHandlerContext ctx;
+    private final HttpListener listener;
+    private final boolean http2;
+    private final Runnable answered;
+    private final Runnable switching;
+    private final @Nullable SocketAddress remoteAddress;
+    private boolean keepAlive = true;
+    private @Nullable Future<?> takeDeadline;
+    private @Nullable NettyStream stream;
+    private @Nullable Runnable onAbandoned;
+
+    /**
+     * @param answered runs on the event loop when a response has been written
+     * @param switching runs on the event loop before the connection switches protocols
+     */
+    ChannelResponses(ChannelHandlerContext ctx, HttpListener listener, boolean http2, Runnable answered,
+            Runnable switching) {
+        this.ctx = ctx;
+        this.listener = listener;
+        this.http2 = http2;
+        this.answered = answered;
+        this.switching = switching;
+        this.remoteAddress = connection(ctx).remoteAddress();
+    }
+
+    /** The connection of a channel, which may be one of its HTTP/2 streams. */
+    static Channel connection(ChannelHandlerContext ctx) {
+        return ctx.channel() instanceof Http2StreamChannel child ? child.parent() : ctx.channel();
+    }
+
+    /** A request begins. */
+    void begin(HttpRequest request) {
+        keepAlive = HttpUtil.isKeepAlive(request);
+    }
+
+    /** Whether the connection takes another request after this response. */
+    boolean keepsAlive() {
+        return keepAlive;
+    }
+
+    @Override
+    public SocketAddress remoteAddress() {
+        if (remoteAddress == null) {
+            throw new IllegalStateException("not connected");
+        }
+        return remoteAddress;
+    }
+
+    @Override
+    public void onAbandoned(Runnable action) {
+        ctx.executor().execute(() -> {
+            if (ctx.channel().isActive()) {
+                onAbandoned = action;
+            } else {
+                action.run();
+            }
+        });
+    }
+
+    @Override
+    public void closeConnectionGracefully() {
+        if (http2) {
+            listener.goAway(connection(ctx));
+        } else {
+            ctx.executor().execute(() -> keepAlive = false);
+        }
+    }
+
+    @Override
+    public void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody) {
+        FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code),
+                withoutBody ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer), headers,
+                EmptyHttpHeaders.INSTANCE);
+        if (code != 304 && code != 204) {
+            headers.setInt(HttpHeaderNames.CONTENT_LENGTH, answer.length);
+        }
+        ctx.executor().execute(() -> {
+            prepare(response);
+            expectTaken(ctx.writeAndFlush(response));
+            ended();
+        });
+    }
+
+    @Override
+    public ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
+        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code),
+                headers);
+        if (contentLength >= 0) {
+            headers.set(HttpHeaderNames.CONTENT_LENGTH, contentLength);
+        } else if (!http2) {
+            headers.set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+        }
+        NettyStream opened = new NettyStream(ctx, connection(ctx), NettyStream.Form.BODY, this::ended);
+        ctx.executor().execute(() -> {
+            prepare(response);
+            stream = opened;
+            ctx.write(response);
+            if (!ctx.channel().isActive()) {
+                opened.lost();
+            }
+        });
+        return opened;
+    }
+
+    @Override
+    public ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
+        return switchProtocols(headers, form, reader -> WebSocketReader.install(reader, false));
+    }
+
+    @Override
+    public ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
+        return switchProtocols(headers, NettyStream.Form.BINARY_MESSAGES, reader -> {
+            WebSocketReader.install(reader, true);
+            TunnelReader.install(reader, messages);
+        });
+    }
+
+    @Override
+    public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
+        return switchProtocols(headers, NettyStream.Form.TUNNEL, reader -> TunnelReader.install(reader, server));
+    }
+
+    /** @param install has the connection understand the client from now on */
+    private ResponseStream switchProtocols(HttpHeaders headers, NettyStream.Form form,
+            Consumer<ChannelHandlerContext> install) {
+        if (http2) {
+            throw new IllegalStateException("HTTP/2 connections cannot switch protocols");
+        }
+        NettyStream opened = new NettyStream(ctx, connection(ctx), form,
+                form == NettyStream.Form.TUNNEL
+                        ? () -> TunnelReader.finish(ctx, listener.limits().takeTimeoutMillis())
+                        : this::ended);
+        ctx.executor().execute(() -> {
+            keepAlive = false;
+            stream = opened;
+            switching.run();
+            ctx.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS,
+                    Unpooled.EMPTY_BUFFER, headers, EmptyHttpHeaders.INSTANCE));
+            if (ctx.channel().isActive()) {
+                install.accept(ctx);
+                // What it has read already goes to the handlers behind it.
+                ctx.pipeline().remove(HttpServerCodec.class);
+                ctx.channel().config().setAutoRead(true);
+            } else {
+                opened.lost();
+            }
+        });
+        return opened;
+    }
+
+    /** What every answer carries. On the event loop. */
+    private void prepare(HttpMessage response) {
+        response.headers().set(HttpHeaderNames.DATE, listener.date());
+        if (listener.draining()) {
+            keepAlive = false;
+        }
+        if (!http2 && !keepAlive) {
+            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        }
+    }
+
+    private void ended() {
+        stream = null;
+        onAbandoned = null;
+        answered.run();
+    }
+
+    /** A client that does not take the end of its answer is not waited for. On the event loop. */
+    void expectTaken(ChannelFuture written) {
+        if (written.isDone() || takeDeadline != null) {
+            return;
+        }
+        takeDeadline = ctx.executor().schedule(() -> {
+            listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
+            if (http2) {
+                // Netty leaves it out of a stream whose end was written, though that end still waits for room at the client.
+                ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
+            }
+            ctx.channel().unsafe().close(ctx.channel().voidPromise());
+        }, listener.limits().takeTimeoutMillis(), TimeUnit.MILLISECONDS);
+        written.addListener(done -> {
+            if (takeDeadline != null) {
+                takeDeadline.cancel(false);
+                takeDeadline = null;
+            }
+        });
+    }
+
+    /** The channel takes more data again. */
+    void becameWritable() {
+        if (stream != null) {
+            stream.becameWritable();
+        }
+    }
+
+    /** The client is gone. */
+    void lost() {
+        if (stream != null) {
+            stream.lost();
+        } else if (onAbandoned != null) {
+            onAbandoned.run();
+        }
+    }
+}

@@ -1,0 +1,513 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.http.call.CallHandler;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.overload.BodyBudget;
+import io.myriad.apiserver.http.overload.StandingDelay;
+import io.myriad.metrics.HeapShare;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultEventLoopGroup;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.AttributeKey;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * The HTTPS server: one listening socket, HTTP/2 and HTTP/1.1 by ALPN, optional client certificates. Event loops read
+ * requests and write responses; each request is handled on its own virtual thread.
+ *
+ * <p>Uses Netty directly rather than a framework, because an event for thousands of watches can then be written to
+ * all streams of a connection and flushed once. That takes a third to a twentieth of the time of one flush per
+ * stream, and a stream needs less than half the memory.
+ */
+public final class HttpListener implements AutoCloseable {
+    /**
+     * Limits of the listener.
+     *
+     * @param maxConnections open connections; one more is closed at once
+     * @param maxHandshakes connections among them whose TLS handshake has not ended
+     * @param maxHeadBytes the largest head of a request
+     * @param maxBodyBytes the largest request body
+     * @param maxUnfinishedBodyBytes memory for the bodies that are still arriving, of all requests together; no caller
+     *     gets more than half of it
+     * @param maxStreams concurrent streams of an HTTP/2 connection
+     * @param maxResets streams that an HTTP/2 client may reset within {@link #RESET_WINDOW_SECONDS}
+     * @param windowBytes what a client may send on a stream before the server has read it
+     * @param tlsTimeoutMillis from the connection to the end of the TLS handshake
+     * @param headTimeoutMillis from the first byte of a request to the end of its head
+     * @param bodyTimeoutMillis from the head to the end of the body
+     * @param idleTimeoutMillis how long a connection without a request is kept
+     * @param keepAliveMillis after how long a silence an HTTP/2 client is asked whether it is still there
+     * @param keepAliveTimeoutMillis after how long a silence it counts as gone. As with upstream's TCP keep-alive, a
+     *     process that stood still for a minute finds its watches as they were
+     * @param lingerMillis how long a client that was refused may be silent in the middle of its request, and one that
+     *     breaks the protocol is given to read why
+     * @param takeTimeoutMillis how long the end of an answer waits for a client that does not read
+     * @param tooLargeBody the answer to an API request that is too large
+     */
+    public record Limits(int maxConnections, int maxHandshakes, int maxHeadBytes, int maxBodyBytes,
+            long maxUnfinishedBodyBytes, int maxStreams, int maxResets, int windowBytes, long tlsTimeoutMillis,
+            long headTimeoutMillis, long bodyTimeoutMillis, long idleTimeoutMillis, long keepAliveMillis,
+            long keepAliveTimeoutMillis, long lingerMillis, long takeTimeoutMillis, String tooLargeBody) {
+        /** Upstream's limits, where it has them. */
+        public static Limits standard(int maxStreams) {
+            // Resets: clients end watches by resetting streams, an informer each, far more often than Netty's default permits.
+            return new Limits(40_000, 10_000, 1 << 20, 3 << 20,
+                    HeapShare.API_BODIES.bytes(), maxStreams, 20_000, 256 << 10, 10_000,
+                    32_000, 60_000, 90_000, 30_000, 300_000, 500, 60_000,
+                    "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":"
+                            + "\"Request entity too large: limit is 3145728\",\"reason\":\"RequestEntityTooLarge\","
+                            + "\"code\":413}\n");
+        }
+    }
+
+    /** Over how long an HTTP/2 client's resets are counted. */
+    static final int RESET_WINDOW_SECONDS = 30;
+    /** How long an event loop may take to close a connection. */
+    private static final long CLOSE_MILLIS = 1_000;
+    /**
+     * From the first GOAWAY to the second one, which ends an idle connection. Requests that clients sent before they had read
+     * the first are answered: not every client repeats them elsewhere.
+     */
+    private static final long GO_AWAY_MILLIS = 1_000;
+    /** How long a client of an overloaded server has for the answers under way. */
+    private static final long LEAVE_SECONDS = 5;
+
+    static final AttributeKey<List<X509Certificate>> PEER_CERTIFICATES = AttributeKey
+            .valueOf(HttpListener.class, "peer-certificates");
+
+    private static final AttributeKey<Boolean> LEAVING = AttributeKey.valueOf(HttpListener.class, "leaving");
+
+    private static final Logger log = LoggerFactory.getLogger(HttpListener.class);
+    private static final DateTimeFormatter HTTP_DATE = DateTimeFormatter.RFC_1123_DATE_TIME.withZone(ZoneOffset.UTC);
+
+    private final Limits limits;
+    private final Supplier<SslContext> tls;
+    private final CallHandler handler;
+    private final InstantSource clock;
+    private final EventLoopGroup loops;
+    /** Of answers to clients in this JVM: waking a thread costs much less than waking a selector. */
+    private final EventLoopGroup localLoops;
+    private final ExecutorService callThreads;
+    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final Set<InProcessResponse> localAnswers = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger callsInFlight = new AtomicInteger();
+    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger handshakes = new AtomicInteger();
+    private final BodyBudget bodies;
+    private final RejectionCounter rejections = new RejectionCounter();
+    private volatile boolean draining;
+    private volatile boolean overloaded;
+    private volatile Channel listening;
+    private volatile CachedDate date = new CachedDate(-1, "");
+
+    private record CachedDate(long second, String text) {}
+
+    private HttpListener(Limits limits, Supplier<SslContext> tls, CallHandler handler, InstantSource clock,
+            InetSocketAddress address) throws IOException {
+        this.limits = limits;
+        this.tls = tls;
+        this.handler = handler;
+        this.clock = clock;
+        this.bodies = new BodyBudget(limits.maxUnfinishedBodyBytes());
+        int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
+        this.loops = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("apiserver-io", true),
+                NioIoHandler.newFactory());
+        this.localLoops = new DefaultEventLoopGroup(threads, new DefaultThreadFactory("apiserver-local", true));
+        this.callThreads = Executors
+                .newThreadPerTaskExecutor(Thread.ofVirtual().name("apiserver-call-", 0).factory());
+        try {
+            this.listening = bind(address);
+        } catch (IOException | RuntimeException failure) {
+            loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            localLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            callThreads.shutdown();
+            throw failure;
+        }
+    }
+
+    /**
+     * Binds and begins to accept.
+     *
+     * @throws IOException when the address cannot be bound
+     */
+    public static HttpListener start(InetSocketAddress address, Supplier<SslContext> tls, Limits limits,
+            CallHandler handler,
+            InstantSource clock) throws IOException {
+        HttpListener listener = new HttpListener(limits, tls, handler, clock, address);
+        InProcessTransport.opened(listener);
+        return listener;
+    }
+
+    private Channel bind(InetSocketAddress address) throws IOException {
+        ServerBootstrap bootstrap = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, 4096).option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true).childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept(channel);
+                    }
+                });
+        try {
+            return bootstrap.bind(address).syncUninterruptibly().channel();
+        } catch (Exception failure) {
+            if (failure instanceof IOException io) {
+                throw new IOException("failed to listen on " + address.getAddress().getHostAddress() + ":"
+                        + address.getPort() + ": " + io.getMessage(), io);
+            }
+            throw failure;
+        }
+    }
+
+    private void accept(SocketChannel channel) {
+        int others = open.getAndIncrement();
+        channel.closeFuture().addListener(closed -> open.decrementAndGet());
+        if (others >= limits.maxConnections()) {
+            rejections.add(RejectionCounter.Reason.CONNECTIONS);
+            channel.close();
+            return;
+        }
+        if (overloaded) {
+            rejections.add(RejectionCounter.Reason.OVERLOAD);
+            channel.close();
+            return;
+        }
+        if (handshakes.get() >= limits.maxHandshakes()) {
+            rejections.add(RejectionCounter.Reason.HANDSHAKES);
+            channel.close();
+            return;
+        }
+        handshakes.incrementAndGet();
+        connections.add(channel);
+        // The address that the client has come to may choose the certificate.
+        InetSocketAddress reached = channel.localAddress();
+        SslHandler handler = tls.get().newHandler(channel.alloc(), NetUtil.toAddressString(reached.getAddress()),
+                reached.getPort());
+        handler.setHandshakeTimeoutMillis(limits.tlsTimeoutMillis());
+        handler.handshakeFuture().addListener(ended -> {
+            handshakes.decrementAndGet();
+            if (!ended.isSuccess()) {
+                handshakeFailed(channel, ended.cause());
+            }
+        });
+        channel.pipeline().addLast(handler).addLast(new ProtocolSelector(this));
+    }
+
+    /** The port that is listened on. */
+    public int port() {
+        return ((InetSocketAddress) listening.localAddress()).getPort();
+    }
+
+    /** How many connections are open. */
+    public int connectionCount() {
+        return open.get();
+    }
+
+    /** How many of them are in their TLS handshake. */
+    public int handshakeCount() {
+        return handshakes.get();
+    }
+
+    /** What the bodies take that are still arriving, in bytes. */
+    public long unfinishedBodyBytes() {
+        return bodies.taken();
+    }
+
+    /** What was not taken from clients. */
+    public RejectionCounter rejections() {
+        return rejections;
+    }
+
+    BodyBudget bodies() {
+        return bodies;
+    }
+
+    /** Asks who sends a request; the answer comes on another thread. */
+    void identify(HttpCall head, Consumer<String> known, Consumer<StatusException> refused) {
+        callThreads.execute(() -> {
+            String caller;
+            try {
+                caller = handler.caller(head);
+            } catch (StatusException nobody) {
+                refused.accept(nobody);
+                return;
+            } catch (RuntimeException broken) {
+                log.error("Failed to authenticate {} {}", head.method(), head.path(), broken);
+                refused.accept(new StatusException(Status.internal("failed to authenticate the request")));
+                return;
+            }
+            known.accept(caller);
+        });
+    }
+
+    Limits limits() {
+        return limits;
+    }
+
+    boolean draining() {
+        return draining;
+    }
+
+    String date() {
+        long second = clock.millis() / 1000;
+        CachedDate cached = date;
+        if (cached.second() != second) {
+            cached = new CachedDate(second, HTTP_DATE.format(clock.instant()));
+            date = cached;
+        }
+        return cached.text();
+    }
+
+    void dispatch(HttpCall call) {
+        callsInFlight.incrementAndGet();
+        callThreads.execute(() -> call.during(() -> handle(call)));
+    }
+
+    private void handle(HttpCall call) {
+        try {
+            handler.handle(call);
+        } catch (Throwable failure) {
+            log.error("Handler failed: {} {}", call.method(), call.path(), failure);
+            if (!call.answered()) {
+                call.respond(500, new byte[0]);
+            }
+        } finally {
+            callsInFlight.decrementAndGet();
+        }
+    }
+
+    /** How long each event loop takes to turn to a connection. */
+    public List<StandingDelay> loopDelays() {
+        List<StandingDelay> delays = new ArrayList<>();
+        loops.forEach(loop -> delays.add(new StandingDelay(loop, System::nanoTime)));
+        return delays;
+    }
+
+    /** How long a request waits for a thread. */
+    public StandingDelay queueDelay() {
+        return new StandingDelay(callThreads, System::nanoTime);
+    }
+
+    /** An event loop for an answer that has no connection. */
+    EventLoop nextLoop() {
+        return localLoops.next();
+    }
+
+    /** Runs something on a thread of its own. */
+    void onCallThread(Runnable task) {
+        callThreads.execute(task);
+    }
+
+    /** An answer to a client in this JVM has begun; it ends when the listener closes, if not before. */
+    void remember(InProcessResponse answer) {
+        localAnswers.add(answer);
+    }
+
+    void forget(InProcessResponse answer) {
+        localAnswers.remove(answer);
+    }
+
+    void connectionFailed(Throwable cause) {
+        if (cause instanceof Http2Exception || cause instanceof CorruptedWebSocketFrameException) {
+            rejections.add(RejectionCounter.Reason.PROTOCOL);
+        }
+        if (isClientsFault(cause)) {
+            log.debug("Connection closed: {}", cause.toString());
+        } else {
+            log.warn("Connection error: {}", cause.toString());
+        }
+    }
+
+    /** Whether a connection failed because its client left or broke the protocol, which is not worth a warning. */
+    static boolean isClientsFault(Throwable cause) {
+        return cause instanceof IOException || cause instanceof DecoderException || cause instanceof Http2Exception
+                || cause instanceof PrematureChannelClosureException;
+    }
+
+    private void handshakeFailed(Channel channel, Throwable cause) {
+        if (cause instanceof SSLException) {
+            rejections.add(cause instanceof SslHandshakeTimeoutException
+                    ? RejectionCounter.Reason.TLS_TIMEOUT
+                    : RejectionCounter.Reason.TLS_FAILED);
+            log.debug("TLS handshake error from {}: {}", channel.remoteAddress(), cause.toString());
+        } else {
+            connectionFailed(cause);
+        }
+    }
+
+    /** Sets whether a server that stops waits for this connection's end. */
+    static void leaving(Channel connection, boolean now) {
+        connection.attr(LEAVING).set(now);
+    }
+
+    private static boolean isLeaving(Channel connection) {
+        return connection.hasAttr(LEAVING) && Boolean.TRUE.equals(connection.attr(LEAVING).get());
+    }
+
+    /** Tells an HTTP/2 client to open another connection for new requests. */
+    void goAway(Channel connection) {
+        if (isLeaving(connection)) {
+            return;
+        }
+        leaving(connection, true);
+        connection.writeAndFlush(
+                new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR).setExtraStreamIds(Integer.MAX_VALUE));
+        connection.eventLoop().schedule(() -> {
+            connection.write(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
+            // The codec's close is graceful: the socket stays open until the last stream has ended.
+            connection.close();
+        }, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static boolean stays(Channel connection) {
+        return connection.pipeline().get(Http2KeepAlive.class) != null && !isLeaving(connection);
+    }
+
+    /** How many HTTP/2 clients have not been told to go away. */
+    public int settledCount() {
+        int count = 0;
+        for (Channel connection : connections) {
+            count += stays(connection) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /**
+     * Tells some HTTP/2 clients to go away.
+     *
+     * @param number how many, at most
+     * @return their connections, as {@code ResponseStream.connection} names them
+     */
+    public Set<Object> sendAway(int number) {
+        // The group's order is that of hash codes, so nobody is chosen for being early or late.
+        Set<Object> chosen = new HashSet<>();
+        for (Channel connection : connections) {
+            if (chosen.size() >= number) {
+                break;
+            }
+            if (stays(connection)) {
+                goAway(connection);
+                chosen.add(connection);
+            }
+        }
+        return chosen;
+    }
+
+    /** Whether new connections are closed at once. */
+    public void overloaded(boolean now) {
+        overloaded = now;
+    }
+
+    /** Closes connections, after some time for the answers under way. */
+    public void closeSoon(Set<Object> leaving) {
+        for (Channel connection : connections) {
+            if (leaving.contains(connection)) {
+                rejections.add(RejectionCounter.Reason.OVERLOAD);
+                connection.eventLoop().schedule(() -> connection.unsafe().close(connection.voidPromise()),
+                        LEAVE_SECONDS, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    /** Accepts no more connections, and tells clients to go elsewhere; requests under way go on. */
+    public void drain() {
+        draining = true;
+        InProcessTransport.closed(this);
+        listening.close().awaitUninterruptibly();
+        sendAway(Integer.MAX_VALUE);
+        List<Future<?>> told = new ArrayList<>();
+        for (Channel connection : connections) {
+            HttpServerHandler http1 = connection.pipeline().get(HttpServerHandler.class);
+            if (http1 != null) {
+                told.add(connection.eventLoop().submit(http1::stopping));
+            }
+        }
+        told.forEach(Future::awaitUninterruptibly);
+    }
+
+    /**
+     * Waits until all requests have been answered, all clients that were told to go away have got their answers, and
+     * those that cannot be told without one have sent no request for a moment.
+     *
+     * @param patience how long that may take
+     */
+    public void awaitDrained(Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        try {
+            // In this order: a connection is no longer leaving once its last call counts.
+            while ((connections.stream().anyMatch(HttpListener::isLeaving) || callsInFlight.get() > 0)
+                    && System.nanoTime() < deadline) {
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Closes every connection and ends the threads. */
+    @Override
+    public void close() {
+        draining = true;
+        InProcessTransport.closed(this);
+        localAnswers.forEach(InProcessResponse::broke);
+        listening.close().awaitUninterruptibly();
+        List<Future<?>> closed = new ArrayList<>();
+        for (Channel connection : connections) {
+            // Past the codec, whose own close would wait for open streams.
+            closed.add(connection.eventLoop()
+                    .submit(() -> connection.unsafe().close(connection.voidPromise())));
+        }
+        // Event loops that shut down close connections first, even if answers are still to be written.
+        closed.forEach(each -> each.awaitUninterruptibly(CLOSE_MILLIS));
+        localLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+        loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+        callThreads.shutdownNow();
+    }
+}

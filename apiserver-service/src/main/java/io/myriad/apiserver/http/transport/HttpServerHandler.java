@@ -1,0 +1,458 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.StatusTree;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.stream.ClientInput;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * Reads the requests of one channel: an HTTP/1.1 connection with successive requests, or an HTTP/2 stream with a single
+ * one. {@link ChannelResponses} writes their responses. Runs on the channel's event loop.
+ */
+final class HttpServerHandler extends ChannelInboundHandlerAdapter {
+    private static final String OVERLOADED = "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},"
+            + "\"status\":\"Failure\",\"message\":\"Too many requests, please try again later.\","
+            + "\"reason\":\"TooManyRequests\",\"details\":{\"retryAfterSeconds\":1},\"code\":429}\n";
+
+    /** Pipelined HTTP/1.1 messages kept while a request is answered; beyond them nothing is read. */
+    private static final int MAX_PIPELINED = 16;
+
+    private static final byte[] NO_BYTES = new byte[0];
+
+    private enum State {
+        /** Waiting for a request's head. */
+        HEAD,
+        /** Collecting its body. */
+        BODY,
+        /** Somebody finds out who sends a long body; what comes meanwhile waits. */
+        IDENTIFYING,
+        /** The handler has the call; what comes from the client meanwhile waits. */
+        ANSWERING,
+        /** The handler has the call, and its body is still arriving. */
+        UPLOADING,
+        /** The request was refused before its end: the rest of its body is dropped. */
+        DISCARDING
+    }
+
+    private final HttpListener listener;
+    private final boolean http2;
+    private final ArrayDeque<Object> pipelined = new ArrayDeque<>(0);
+    private State state = State.HEAD;
+    private @Nullable HttpRequest head;
+    private final RequestBodyBuffer body;
+    private boolean stillSends;
+    private @Nullable Future<?> bodyDeadline;
+    private @Nullable ClientInput upload;
+    private boolean answeredEarly;
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable ChannelResponses responses;
+
+    HttpServerHandler(HttpListener listener, boolean http2) {
+        this.listener = listener;
+        this.http2 = http2;
+        this.body = new RequestBodyBuffer(listener.bodies());
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+        responses = new ChannelResponses(ctx, listener, http2, () -> answered(ctx), this::dropPipelined);
+        if (listener.draining()) {
+            stopping();
+        }
+    }
+
+    /**
+     * The server stops, and waits for an HTTP/1.1 client that may be sending its next request: the answer tells it to
+     * connect elsewhere. On the event loop.
+     */
+    void stopping() {
+        ChannelHandlerContext ctx = Objects.requireNonNull(context);
+        Http1Timeouts timeouts = http2 ? null : ctx.pipeline().get(Http1Timeouts.class);
+        if (timeouts != null && state != State.ANSWERING && state != State.UPLOADING
+                && state != State.DISCARDING) {
+            HttpListener.leaving(ctx.channel(), true);
+            timeouts.stopping(ctx);
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (waits()) {
+            pipelined.add(message);
+            if (pipelined.size() >= MAX_PIPELINED) {
+                ctx.channel().config().setAutoRead(false);
+            }
+            return;
+        }
+        try {
+            read(ctx, message);
+        } finally {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    /** Whether what comes now is for later. */
+    private boolean waits() {
+        return state == State.ANSWERING || state == State.IDENTIFYING;
+    }
+
+    private void read(ChannelHandlerContext ctx, Object message) {
+        if (message instanceof HttpRequest request && state == State.HEAD) {
+            readHead(ctx, request);
+        }
+        if (message instanceof HttpContent content) {
+            if (state == State.BODY) {
+                readBody(ctx, content);
+            } else if (state == State.UPLOADING && upload != null) {
+                readUpload(ctx, content, upload);
+            } else if (state == State.DISCARDING && !http2) {
+                stillSends = true;
+                if (content instanceof LastHttpContent) {
+                    ctx.close();
+                }
+            }
+        }
+    }
+
+    private void readHead(ChannelHandlerContext ctx, HttpRequest request) {
+        head = request;
+        responses().begin(request);
+        state = State.BODY;
+        timeouts(ctx, true);
+        if (request.decoderResult().isFailure()) {
+            refuseHead(ctx, request.decoderResult().cause());
+            return;
+        }
+        long announced = HttpUtil.getContentLength(request, 0L);
+        boolean chunked = HttpUtil.isTransferEncodingChunked(request);
+        boolean streamed = (chunked || announced > 0) && RequestInfo.streamsBody(request);
+        if (!streamed) {
+            body.begin(announced);
+            if (announced > listener.limits().maxBodyBytes()) {
+                refuseTooLarge(ctx);
+                return;
+            }
+        }
+        if (HttpUtil.is100ContinueExpected(request)) {
+            ctx.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE,
+                    Unpooled.EMPTY_BUFFER));
+        }
+        if (streamed) {
+            dispatch(ctx, NO_BYTES, new ClientInput(ctx.channel(), chunked ? -1 : announced));
+            return;
+        }
+        bodyDeadline = ctx.executor().schedule(
+                () -> refuse(ctx, RejectionCounter.Reason.BODY_TIMEOUT, HttpResponseStatus.REQUEST_TIMEOUT,
+                        "408 Request Timeout"),
+                listener.limits().bodyTimeoutMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void timeouts(ChannelHandlerContext ctx, boolean started) {
+        Http1Timeouts timeouts = http2 ? null : ctx.pipeline().get(Http1Timeouts.class);
+        if (timeouts != null && started) {
+            timeouts.requestStarted();
+        } else if (timeouts != null) {
+            timeouts.requestEnded(ctx);
+        }
+    }
+
+    private void readBody(ChannelHandlerContext ctx, HttpContent content) {
+        int more = content.content().readableBytes();
+        if (body.length() + more > listener.limits().maxBodyBytes()) {
+            refuseTooLarge(ctx);
+            return;
+        }
+        if (content.decoderResult().isFailure()) {
+            refuseHead(ctx, content.decoderResult().cause());
+            return;
+        }
+        if (!body.makeRoom(more)) {
+            if (body.isOfUnknown()) {
+                pipelined.addFirst(content.retain());
+                identify(ctx);
+            } else {
+                refuse(ctx, RejectionCounter.Reason.BODIES, HttpResponseStatus.TOO_MANY_REQUESTS, OVERLOADED);
+            }
+            return;
+        }
+        body.add(content.content());
+        if (content instanceof LastHttpContent) {
+            complete(ctx);
+        }
+    }
+
+    /** Finds out whose memory a long body takes, before any more of it is read. */
+    private void identify(ChannelHandlerContext ctx) {
+        HttpCall call = call(ctx, NO_BYTES);
+        if (call == null) {
+            return;
+        }
+        state = State.IDENTIFYING;
+        ctx.channel().config().setAutoRead(false);
+        listener.identify(call, caller -> identified(ctx, () -> {
+            state = State.BODY;
+            if (!body.belongsTo(caller)) {
+                refuse(ctx, RejectionCounter.Reason.BODIES, HttpResponseStatus.TOO_MANY_REQUESTS, OVERLOADED);
+            }
+        }), refused -> identified(ctx, () -> refuse(ctx, RejectionCounter.Reason.CALLER,
+                HttpResponseStatus.valueOf(refused.status().code()),
+                new String(ResultWriter.json(StatusTree.failure(refused.status())), StandardCharsets.UTF_8))));
+    }
+
+    private void identified(ChannelHandlerContext ctx, Runnable then) {
+        ctx.executor().execute(() -> {
+            if (state == State.IDENTIFYING) {
+                then.run();
+                goOn(ctx);
+            }
+        });
+    }
+
+    private void complete(ChannelHandlerContext ctx) {
+        cancelBodyDeadline();
+        dispatch(ctx, body.end(), null);
+    }
+
+    /** @param rest the body if it is streamed, or null */
+    private void dispatch(ChannelHandlerContext ctx, byte[] content, @Nullable ClientInput rest) {
+        HttpCall call = call(ctx, content);
+        if (call != null) {
+            state = rest == null ? State.ANSWERING : State.UPLOADING;
+            head = null;
+            upload = rest;
+            call.upload(rest);
+            listener.dispatch(call);
+            if (!http2 && listener.draining()) {
+                HttpListener.leaving(ctx.channel(), false);
+            }
+        }
+    }
+
+    private void readUpload(ChannelHandlerContext ctx, HttpContent content, ClientInput input) {
+        if (content.decoderResult().isFailure()) {
+            ctx.close();
+            return;
+        }
+        input.add(content.content());
+        if (content instanceof LastHttpContent) {
+            input.end();
+            state = State.ANSWERING;
+            if (answeredEarly) {
+                cancelBodyDeadline();
+                answered(ctx);
+            }
+        }
+    }
+
+    /** The request with this body; null when there is none, or when it was refused for its path. */
+    private @Nullable HttpCall call(ChannelHandlerContext ctx, byte[] content) {
+        HttpRequest request = head;
+        if (request == null) {
+            return null;
+        }
+        String target = request.uri();
+        int question = target.indexOf('?');
+        String path = Url.unescape(question < 0 ? target : target.substring(0, question), false);
+        if (path == null || !path.startsWith("/")) {
+            refuse(ctx, RejectionCounter.Reason.HEAD_MALFORMED, HttpResponseStatus.BAD_REQUEST, "400 Bad Request");
+            return null;
+        }
+        return new HttpCall(request.method().name(), target, path,
+                question < 0 ? QueryParameters.NONE : QueryParameters.parse(target.substring(question + 1)),
+                request.headers(), content, peerCertificates(ctx), responses());
+    }
+
+    private void refuseTooLarge(ChannelHandlerContext ctx) {
+        HttpRequest request = head;
+        if (request != null && request.uri().startsWith("/api")) {
+            refuse(ctx, RejectionCounter.Reason.BODY_TOO_LARGE, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                    listener.limits().tooLargeBody());
+        } else {
+            refuse(ctx, RejectionCounter.Reason.BODY_TOO_LARGE, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                    "413 Request Entity Too Large");
+        }
+    }
+
+    private void refuseHead(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof PrematureChannelClosureException) {
+            // The connection ended in the middle, for a reason that was counted or is the client's own.
+            cancelBodyDeadline();
+            state = State.DISCARDING;
+            body.drop();
+            return;
+        }
+        if (cause instanceof TooLongHttpHeaderException || cause instanceof TooLongHttpLineException) {
+            refuse(ctx, RejectionCounter.Reason.HEAD_TOO_LARGE, HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+                    "431 Request Header Fields Too Large");
+        } else {
+            refuse(ctx, RejectionCounter.Reason.HEAD_MALFORMED, HttpResponseStatus.BAD_REQUEST, "400 Bad Request");
+        }
+    }
+
+    /** Answers before the request's end, and drops the rest of it. */
+    private void refuse(ChannelHandlerContext ctx, RejectionCounter.Reason reason, HttpResponseStatus status,
+            String text) {
+        listener.rejections().add(reason);
+        cancelBodyDeadline();
+        state = State.DISCARDING;
+        body.drop();
+        head = null;
+        boolean json = text.startsWith("{");
+        FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status,
+                Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8)));
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, json ? "application/json" : "text/plain; charset=utf-8")
+                .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes());
+        if (!http2) {
+            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        }
+        ChannelFuture written = ctx.writeAndFlush(response);
+        responses().expectTaken(written);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(listener.limits().bodyTimeoutMillis());
+        written.addListener(done -> {
+            if (http2) {
+                ctx.close();
+            } else {
+                linger(ctx, deadline);
+            }
+        });
+    }
+
+    /**
+     * Closes when the client has fallen silent: most read an answer only after they have sent their request, whose rest
+     * must not meet a closed socket until then.
+     */
+    private void linger(ChannelHandlerContext ctx, long deadline) {
+        stillSends = false;
+        ctx.executor().schedule(() -> {
+            if (stillSends && System.nanoTime() < deadline) {
+                linger(ctx, deadline);
+            } else {
+                ctx.close();
+            }
+        }, listener.limits().lingerMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void cancelBodyDeadline() {
+        if (bodyDeadline != null) {
+            bodyDeadline.cancel(false);
+            bodyDeadline = null;
+        }
+    }
+
+    private static List<X509Certificate> peerCertificates(ChannelHandlerContext ctx) {
+        List<X509Certificate> certificates = ChannelResponses.connection(ctx).attr(HttpListener.PEER_CERTIFICATES)
+                .get();
+        return certificates == null ? List.of() : certificates;
+    }
+
+    private ChannelResponses responses() {
+        return Objects.requireNonNull(responses);
+    }
+
+    /** The answer was written: on with the next request. On the event loop. */
+    private void answered(ChannelHandlerContext ctx) {
+        if (upload != null) {
+            upload.discard();
+        }
+        answeredEarly = state == State.UPLOADING;
+        if (answeredEarly) {
+            // Most clients read the response only after they have sent the body, so the rest is read and dropped.
+            bodyDeadline = ctx.executor().schedule(() -> ctx.close(), listener.limits().bodyTimeoutMillis(),
+                    TimeUnit.MILLISECONDS);
+            return;
+        }
+        upload = null;
+        if (http2) {
+            return;
+        }
+        if (!responses().keepsAlive()) {
+            responses().expectTaken(ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
+            return;
+        }
+        state = State.HEAD;
+        timeouts(ctx, false);
+        if (listener.draining()) {
+            stopping(); // This answer began before, and has not told the client.
+        }
+        goOn(ctx);
+    }
+
+    /** Reads what has waited, and then what comes. */
+    private void goOn(ChannelHandlerContext ctx) {
+        while (!waits() && !pipelined.isEmpty()) {
+            Object message = pipelined.remove();
+            try {
+                read(ctx, message);
+            } finally {
+                ReferenceCountUtil.release(message);
+            }
+        }
+        if (state != State.IDENTIFYING && pipelined.size() < MAX_PIPELINED) {
+            ctx.channel().config().setAutoRead(true);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (ctx.channel().isWritable()) {
+            responses().becameWritable();
+        }
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        cancelBodyDeadline();
+        body.drop();
+        responses().lost();
+        if (upload != null) {
+            upload.discard();
+        }
+        dropPipelined();
+        ctx.fireChannelInactive();
+    }
+
+    private void dropPipelined() {
+        pipelined.forEach(ReferenceCountUtil::release);
+        pipelined.clear();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        listener.connectionFailed(cause);
+        ctx.close();
+    }
+}

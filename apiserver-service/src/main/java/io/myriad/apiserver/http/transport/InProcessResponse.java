@@ -1,0 +1,381 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.http.stream.ResponseWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * The response to an in-process client. Data is buffered until it is flushed, and then delivered by a separate thread, or by
+ * the request's when that has nothing else to do, so that server and client never wait for each other.
+ */
+final class InProcessResponse implements ResponseWriter, ResponseStream, InProcessTransport.Call {
+    /** As much as a stream of a connection takes before it is not writable, and below which it is again. */
+    private static final int HIGH_WATER_BYTES = 256 << 10;
+    private static final int LOW_WATER_BYTES = 64 << 10;
+
+    private record Piece(byte[] data, @Nullable Runnable sent) {}
+
+    private final HttpListener listener;
+    private final SocketAddress address;
+    private final InProcessTransport.Receiver receiver;
+    private final EventLoop loop;
+    private final AtomicBoolean delivering = new AtomicBoolean();
+    /** The thread that handles the request: an answer that it gives whole is delivered by it too, when it is done. */
+    private volatile @Nullable Thread handling;
+    private final ReentrantLock lock = new ReentrantLock();
+    // All below are guarded by the lock.
+    private final Queue<Piece> pieces = new ArrayDeque<>(2);
+    private @Nullable Runnable head;
+    private @Nullable Runnable last;
+    private int flushed;
+    private int bytes;
+    private boolean ended;
+    private boolean closed;
+    private @Nullable Runnable onWritable;
+    private @Nullable Runnable onClosed;
+
+    InProcessResponse(HttpListener listener, SocketAddress address, InProcessTransport.Receiver receiver) {
+        this.listener = listener;
+        this.address = address;
+        this.receiver = receiver;
+        this.loop = listener.nextLoop();
+    }
+
+    // ---- from the server ------------------------------------------------------------------------------------
+
+    @Override
+    public SocketAddress remoteAddress() {
+        return address;
+    }
+
+    @Override
+    public void closeConnectionGracefully() {
+        // There is none: the next request finds another server by itself when this one does not take calls any more.
+    }
+
+    @Override
+    public void during(Runnable handler) {
+        handling = Thread.currentThread();
+        handler.run();
+        handling = null;
+        if (deliverable() && delivering.compareAndSet(false, true)) {
+            deliver();
+        }
+    }
+
+    @Override
+    public void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody) {
+        begin(code, headers);
+        lock.lock();
+        try {
+            if (!withoutBody && answer.length > 0) {
+                add(new Piece(answer, null));
+            }
+            if (closed) {
+                return;
+            }
+            ended = true;
+            last = receiver::end;
+            flushed = pieces.size();
+        } finally {
+            lock.unlock();
+        }
+        if (Thread.currentThread() != handling) {
+            deliverSoon();
+        }
+    }
+
+    @Override
+    public ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
+        begin(code, headers);
+        return this;
+    }
+
+    @Override
+    public ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
+        throw new IllegalStateException("WebSocket is not supported in process");
+    }
+
+    @Override
+    public ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
+        throw new IllegalStateException("WebSocket is not supported in process");
+    }
+
+    @Override
+    public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
+        throw new IllegalStateException("tunnels are not supported in process");
+    }
+
+    private void begin(int code, HttpHeaders headers) {
+        lock.lock();
+        try {
+            if (!closed) {
+                head = () -> receiver.head(code, headers);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void add(Piece piece) {
+        if (!closed) {
+            pieces.add(piece);
+            bytes += piece.data.length;
+        }
+    }
+
+    @Override
+    public EventLoop loop() {
+        return loop;
+    }
+
+    @Override
+    public boolean writable() {
+        lock.lock();
+        try {
+            return bytes < HIGH_WATER_BYTES;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public boolean closed() {
+        lock.lock();
+        try {
+            return closed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public boolean keepsPieces() {
+        return false;
+    }
+
+    @Override
+    public void write(ByteBuf data) {
+        put(data, null);
+    }
+
+    @Override
+    public void write(ByteBuf data, Runnable sent) {
+        put(data, sent);
+    }
+
+    @Override
+    public ByteBuf copy(ByteArraySink gathered) {
+        return Unpooled.wrappedBuffer(gathered.toByteArray());
+    }
+
+    private void put(ByteBuf data, @Nullable Runnable sent) {
+        byte[] bytes = ByteBufUtil.getBytes(data, data.readerIndex(), data.readableBytes(), false);
+        data.release();
+        boolean dropped;
+        lock.lock();
+        try {
+            dropped = closed;
+            add(new Piece(bytes, sent));
+        } finally {
+            lock.unlock();
+        }
+        if (dropped && sent != null) {
+            sent.run();
+        }
+    }
+
+    @Override
+    public void flush() {
+        lock.lock();
+        try {
+            flushed = pieces.size();
+        } finally {
+            lock.unlock();
+        }
+        deliverSoon();
+    }
+
+    @Override
+    public void end() {
+        end(receiver::end);
+    }
+
+    @Override
+    public void abort() {
+        end(() -> receiver.broke("response aborted"));
+    }
+
+    private void end(Runnable how) {
+        lock.lock();
+        try {
+            if (!ended && !closed) {
+                ended = true;
+                last = how;
+            }
+            flushed = pieces.size();
+        } finally {
+            lock.unlock();
+        }
+        deliverSoon();
+    }
+
+    @Override
+    public Object connection() {
+        return this;
+    }
+
+    @Override
+    public void onWritable(Runnable action) {
+        lock.lock();
+        try {
+            onWritable = action;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void onClosed(Runnable action) {
+        boolean gone;
+        lock.lock();
+        try {
+            gone = closed;
+            onClosed = action;
+        } finally {
+            lock.unlock();
+        }
+        if (gone) {
+            loop.execute(action);
+        }
+    }
+
+    // ---- from the client ------------------------------------------------------------------------------------
+
+    @Override
+    public void cancel() {
+        lose(null);
+    }
+
+    /** Nothing more is delivered; the server hears that the client is gone unless the answer was whole. */
+    private void lose(@Nullable Runnable farewell) {
+        List<Runnable> told = new ArrayList<>(2);
+        lock.lock();
+        try {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            head = null;
+            if (!ended && onClosed != null) {
+                told.add(onClosed);
+            }
+            last = ended && last == null ? null : farewell;
+            for (Piece piece : pieces) {
+                if (piece.sent != null) {
+                    told.add(piece.sent);
+                }
+            }
+            pieces.clear();
+            flushed = 0;
+            bytes = 0;
+        } finally {
+            lock.unlock();
+        }
+        listener.forget(this);
+        told.forEach(loop::execute);
+        deliverSoon();
+    }
+
+    /** The listener closes: as when a connection breaks. */
+    void broke() {
+        lose(() -> receiver.broke("server closed"));
+    }
+
+    // ---- handing over ---------------------------------------------------------------------------------------
+
+    private void deliverSoon() {
+        if (deliverable() && delivering.compareAndSet(false, true)) {
+            listener.onCallThread(this::deliver);
+        }
+    }
+
+    private boolean deliverable() {
+        lock.lock();
+        try {
+            return isDeliverable();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isDeliverable() { return head != null || flushed > 0 || last != null && pieces.isEmpty(); }
+
+    private void deliver() {
+        do {
+            try {
+                Runnable next = next();
+                while (next != null) {
+                    next.run();
+                    next = next();
+                }
+            } finally {
+                delivering.set(false);
+            }
+            // What became deliverable just before the flag was put down has found nobody to do it.
+        } while (deliverable() && delivering.compareAndSet(false, true));
+    }
+
+    private @Nullable Runnable next() {
+        lock.lock();
+        try {
+            if (!isDeliverable()) {
+                return null;
+            }
+            Runnable next = head;
+            if (next != null) {
+                head = null;
+                return next;
+            }
+            if (flushed == 0) {
+                next = last;
+                last = null;
+                listener.forget(this);
+                return next;
+            }
+            Piece piece = pieces.remove();
+            flushed--;
+            boolean wasFull = bytes >= LOW_WATER_BYTES;
+            bytes -= piece.data.length;
+            Runnable writable = wasFull && bytes < LOW_WATER_BYTES ? onWritable : null;
+            return () -> {
+                receiver.piece(piece.data);
+                if (piece.sent != null) {
+                    piece.sent.run();
+                }
+                if (writable != null) {
+                    loop.execute(writable);
+                }
+            };
+        } finally {
+            lock.unlock();
+        }
+    }
+}

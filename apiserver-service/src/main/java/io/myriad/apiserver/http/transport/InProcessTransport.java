@@ -1,0 +1,91 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * Sends requests from clients in the same JVM to a listener without a socket. They pass the same handler as all
+ * others, without encryption, framing and copying. The client's certificate is verified as usual, but not its private
+ * key: code in this JVM could read the server's own key as well.
+ */
+public final class InProcessTransport {
+    private static final Map<Integer, HttpListener> LISTENERS = new ConcurrentHashMap<>();
+
+    /** Who is told the answer, in order, by one thread at a time. While it is busy, nothing more is delivered. */
+    public interface Receiver {
+        /** The answer has begun. */
+        void head(int status, HttpHeaders headers);
+
+        /** A piece of the body; the array is the receiver's. */
+        void piece(byte[] data);
+
+        /** The body is whole. */
+        void end();
+
+        /** The body will not be whole. */
+        void broke(String why);
+    }
+
+    /** A call under way. */
+    public interface Call {
+        /** The client has no interest any more; nothing further is delivered. */
+        void cancel();
+    }
+
+    private InProcessTransport() {}
+
+    static void opened(HttpListener listener) {
+        LISTENERS.put(listener.port(), listener);
+    }
+
+    static void closed(HttpListener listener) {
+        LISTENERS.values().remove(listener);
+    }
+
+    /** Whether a listener of this JVM has the port, and takes calls. */
+    public static boolean served(int port) {
+        HttpListener listener = LISTENERS.get(port);
+        return listener != null && !listener.draining();
+    }
+
+    /**
+     * Sends a request.
+     *
+     * @param target path and query
+     * @param headers belong to the server from now on
+     * @param certificates the client's chain, leaf first, or none
+     * @return the call, or null when no listener has the port
+     */
+    public static @Nullable Call send(int port, String method, String target, HttpHeaders headers,
+            byte[] body, List<X509Certificate> certificates, Receiver receiver) {
+        HttpListener listener = LISTENERS.get(port);
+        if (listener == null || listener.draining()) {
+            return null;
+        }
+        int question = target.indexOf('?');
+        String path = Url.unescape(question < 0 ? target : target.substring(0, question), false);
+        if (path == null || !path.startsWith("/")) {
+            throw new IllegalArgumentException("not a path: " + target);
+        }
+        InProcessResponse answer = new InProcessResponse(listener,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                receiver);
+        listener.remember(answer);
+        listener.dispatch(new HttpCall(method, target, path,
+                question < 0 ? QueryParameters.NONE : QueryParameters.parse(target.substring(question + 1)), headers,
+                body,
+                certificates, answer));
+        return answer;
+    }
+}

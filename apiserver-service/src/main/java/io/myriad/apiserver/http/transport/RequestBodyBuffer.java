@@ -1,0 +1,92 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.apiserver.http.overload.BodyBudget;
+import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
+
+
+/**
+ * The body of a request while it is being received. Memory grows with the data received, not with the announced
+ * length, and is accounted to the user. Short bodies are read before authentication, longer ones after it. Confined
+ * to one event loop.
+ */
+final class RequestBodyBuffer {
+    /** Memory taken before any of the body has come, and the most for a caller that is not known. */
+    static final int FIRST_BYTES = 16 << 10;
+
+    private static final byte[] NO_BYTES = new byte[0];
+
+    private final BodyBudget budget;
+    private String caller = BodyBudget.UNKNOWN;
+    private byte[] bytes = NO_BYTES;
+    private int length;
+    private long announced;
+
+    RequestBodyBuffer(BodyBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Another request begins. */
+    void begin(long announcedLength) {
+        drop();
+        announced = announcedLength;
+        caller = BodyBudget.UNKNOWN;
+    }
+
+    int length() {
+        return length;
+    }
+
+    boolean isOfUnknown() { return caller.equals(BodyBudget.UNKNOWN); }
+
+    /** Makes room for what has come; false when the caller may not have it. */
+    boolean makeRoom(int more) {
+        int needed = length + more;
+        if (needed <= bytes.length) {
+            return true;
+        }
+        if (isOfUnknown() && needed > FIRST_BYTES) {
+            return false;
+        }
+        int larger = Math.max(needed, Math.max(2 * bytes.length, FIRST_BYTES));
+        if (announced >= needed && larger > announced) {
+            larger = (int) announced;
+        }
+        if (!budget.take(caller, larger - bytes.length)) {
+            return false;
+        }
+        bytes = Arrays.copyOf(bytes, larger);
+        return true;
+    }
+
+    /** Puts the memory on a caller's account; false when that has no room for it. */
+    boolean belongsTo(String name) {
+        budget.give(caller, bytes.length);
+        caller = name;
+        if (budget.take(caller, bytes.length)) {
+            return true;
+        }
+        bytes = NO_BYTES;
+        length = 0;
+        return false;
+    }
+
+    void add(ByteBuf content) {
+        int more = content.readableBytes();
+        content.readBytes(bytes, length, more);
+        length += more;
+    }
+
+    /** The whole body, which is no longer counted. */
+    byte[] end() {
+        byte[] whole = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+        drop();
+        return whole;
+    }
+
+    void drop() {
+        budget.give(caller, bytes.length);
+        bytes = NO_BYTES;
+        length = 0;
+    }
+}

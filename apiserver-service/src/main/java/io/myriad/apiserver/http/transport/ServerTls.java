@@ -1,0 +1,106 @@
+package io.myriad.apiserver.http.transport;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+
+import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.HttpTls;
+
+/**
+ * The server's side of TLS. A client certificate is asked for and accepted from any issuer, because a bad one must end in
+ * 401 and not in a broken handshake; authentication verifies the chain.
+ */
+public final class ServerTls {
+    /** AES-128 first: AES-256 doubles the cost of a large LIST. */
+    private static final List<String> CIPHERS = List.of("TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256",
+            "TLS_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
+
+    /** The type of Netty's in-memory key store. The default type takes longer to encrypt a key than a TLS handshake. */
+    private static final String KEY_STORE_TYPE = "JKS";
+
+    private ServerTls() {}
+
+    /**
+     * A certificate for some clients.
+     *
+     * @param names which names they ask for, or which addresses they come to; the certificate's own names if empty
+     */
+    public record Named(CredentialChain credential, List<String> names) {}
+
+    /**
+     * A context that shows some clients another certificate than the usual one.
+     *
+     * @param clientAuthorities are named to clients so that they pick the right certificate
+     */
+    public static SslContext from(CredentialChain usual, List<Named> others, List<X509Certificate> clientAuthorities)
+            throws SSLException {
+        return others.isEmpty()
+                ? from(usual.privateKey(), usual.chain(), clientAuthorities)
+                : complete(SslContextBuilder.forServer(new NamedCertificates(usual, others).factory()),
+                        clientAuthorities);
+    }
+
+    /** A context from PEM files. */
+    public static SslContext fromFiles(Path certificateChain, Path key, List<X509Certificate> clientAuthorities)
+            throws IOException {
+        CredentialChain own = CredentialChain.read(certificateChain, key);
+        return from(own.privateKey(), own.chain(), clientAuthorities);
+    }
+
+    /** A context from a key and its chain. */
+    public static SslContext from(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities)
+            throws SSLException {
+        return complete(SslContextBuilder.forServer(key, chain).keyStoreType(KEY_STORE_TYPE), clientAuthorities);
+    }
+
+    private static SslContext complete(SslContextBuilder builder, List<X509Certificate> clientAuthorities)
+            throws SSLException {
+        return HttpTls.configure(builder).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+                .clientAuth(ClientAuth.OPTIONAL).trustManager(new TakesAny(clientAuthorities)).build();
+    }
+
+    /** Takes every client certificate; the handshake still proves that the client has its key. */
+    private static final class TakesAny extends X509ExtendedTrustManager {
+        private final X509Certificate[] authorities;
+
+        TakesAny(List<X509Certificate> authorities) {
+            this.authorities = authorities.toArray(X509Certificate[]::new);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() { return authorities.clone(); }
+    }
+}

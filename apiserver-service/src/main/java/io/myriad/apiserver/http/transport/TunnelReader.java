@@ -1,0 +1,84 @@
+package io.myriad.apiserver.http.transport;
+
+import io.myriad.apiserver.http.stream.ClientInput;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+
+/** Forwards what a client sends over an upgraded connection, on a thread of its own. */
+final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
+    /** How long a client may take to close a tunnel after its last output has been sent. */
+    private static final Duration LINGER = Duration.ofSeconds(5);
+
+    private final ClientInput input;
+
+    private TunnelReader(ClientInput input) {
+        this.input = input;
+    }
+
+    /**
+     * Starts forwarding, once the response 101 has been written. On the event loop.
+     *
+     * @param backend gets one write for each piece or message, and is closed when the client has left
+     */
+    static void install(ChannelHandlerContext reader, OutputStream backend) {
+        Channel client = reader.channel();
+        ClientInput input = new ClientInput(client, -1);
+        reader.pipeline().addBefore(reader.name(), null, new TunnelReader(input));
+        Thread.ofVirtual().name("apiserver-tunnel").start(() -> {
+            try {
+                for (byte[] piece = input.next(); piece != null; piece = input.next()) {
+                    backend.write(piece, 0, piece.length);
+                    backend.flush();
+                }
+                backend.close();
+            } catch (IOException backendGone) {
+                // The client still gets what the backend has sent so far, and is disconnected after that.
+                client.eventLoop().execute(input::discard);
+            }
+        });
+    }
+
+    /**
+     * Tells the client that the backend has ended, and lets it close the connection. If the server closed first, anything
+     * that the client still sends would reset the connection, and the output that it has not read yet would be lost.
+     */
+    static void finish(ChannelHandlerContext ctx, long timeoutMillis) {
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> {
+            if (tls == null) {
+                ctx.close();
+            } else {
+                tls.closeOutbound();
+                closeAfter(ctx, LINGER.toMillis());
+            }
+        });
+        closeAfter(ctx, timeoutMillis);
+    }
+
+    private static void closeAfter(ChannelHandlerContext ctx, long millis) {
+        Future<?> deadline = ctx.executor().schedule(() -> ctx.pipeline().firstContext().close(), millis,
+                TimeUnit.MILLISECONDS);
+        ctx.channel().closeFuture().addListener(closed -> deadline.cancel(false));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, ByteBuf piece) {
+        input.add(piece);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        input.end();
+        ctx.fireChannelInactive();
+    }
+}

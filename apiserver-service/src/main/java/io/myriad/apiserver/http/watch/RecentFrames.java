@@ -1,0 +1,69 @@
+package io.myriad.apiserver.http.watch;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.apiserver.http.encoding.OutputFormat;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WatchCursor.EventType;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+
+
+/**
+ * The frames that an event loop made last. The watches that wait for the same event are served one after the other, so an
+ * event for a thousand of them is encoded twice on each loop, and copied from then on.
+ */
+final class RecentFrames {
+    /** What is written in the same way for every watch. */
+    record Form(ServedResource resource, OutputFormat format, boolean delimited) {
+        private boolean isSame(Form other) {
+            return resource == other.resource && delimited == other.delimited && format.equals(other.format);
+        }
+    }
+
+    /** @param bytes null until a second watch has needed it: the first events of a watch concern no other */
+    private record Frame(CachedObject object, EventType type, Form form, byte @Nullable [] bytes) {}
+
+    private static final int KEPT = 16;
+    private static final int MAX_FRAME_BYTES = 64 << 10;
+    private static final FastThreadLocal<RecentFrames> OF_LOOP = new FastThreadLocal<>() {
+        @Override
+        protected RecentFrames initialValue() {
+            return new RecentFrames();
+        }
+    };
+
+    private final @Nullable Frame[] frames = new Frame[KEPT];
+
+    private RecentFrames() {}
+
+    /** Those of the event loop that calls. */
+    static RecentFrames ofLoop() {
+        return OF_LOOP.get();
+    }
+
+    /** Appends the frame of an event, which is made unless it is one of the last. */
+    void append(CachedObject object, EventType type, Form form, ByteArraySink out, Consumer<ByteArraySink> encoder) {
+        int place = (int) object.resourceVersion() & KEPT - 1;
+        Frame recent = frames[place];
+        boolean again = false;
+        if (recent != null && recent.object == object && recent.type == type && recent.form.isSame(form)) {
+            byte[] bytes = recent.bytes;
+            if (bytes != null) {
+                out.write(bytes, 0, bytes.length);
+                return;
+            }
+            again = true;
+        }
+        int start = out.size();
+        encoder.accept(out);
+        int length = out.size() - start;
+        if (length <= MAX_FRAME_BYTES) {
+            frames[place] = new Frame(object, type, form,
+                    again ? Arrays.copyOfRange(out.array(), start, start + length) : null);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.myriad.apiserver.http.watch;
+
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.metrics.LogMarkers;
+import io.netty.channel.EventLoop;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+
+/**
+ * Schedules watches on their event loops. Watches with pending events are batched: each loop serves all of them in
+ * one task and then flushes each connection once, so that an event for a thousand watches costs one task per loop and
+ * one flush per connection.
+ */
+public final class WatchLoops {
+    /** Something that writes when its turn comes. */
+    interface Turn {
+        /**
+         * Writes what there is, up to a bound; on the event loop.
+         *
+         * @return whether something was written that has to be flushed
+         */
+        boolean run();
+
+        /** Whose connection is flushed after the turn. */
+        ResponseStream stream();
+
+        /** Whether a turn was asked for and has not begun. */
+        AtomicBoolean asked();
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(WatchLoops.class);
+
+    private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
+
+    /** Asks for a turn; from any thread, without blocking, as often as one likes. */
+    void ask(Turn turn) {
+        if (turn.asked().compareAndSet(false, true)) {
+            loops.computeIfAbsent(turn.stream().loop(), Loop::new).ask(turn);
+        }
+    }
+
+    private static final class Loop {
+        private final EventLoop loop;
+        private final Queue<Turn> asking = new ConcurrentLinkedQueue<>();
+        private final AtomicBoolean scheduled = new AtomicBoolean();
+        private final Map<Object, ResponseStream> toFlush = new HashMap<>();
+
+        Loop(EventLoop loop) {
+            this.loop = loop;
+        }
+
+        void ask(Turn turn) {
+            asking.add(turn);
+            if (scheduled.compareAndSet(false, true)) {
+                loop.execute(this::serve);
+            }
+        }
+
+        private void serve() {
+            scheduled.set(false);
+            // Only those that asked before: who asks again meanwhile comes with the next task, after other work.
+            for (int left = asking.size(); left > 0; left--) {
+                Turn turn = asking.poll();
+                if (turn == null) {
+                    break;
+                }
+                turn.asked().set(false);
+                try {
+                    if (turn.run()) {
+                        toFlush.put(turn.stream().connection(), turn.stream());
+                    }
+                } catch (RuntimeException | Error failure) {
+                    // The client resumes it; the other watches of this loop still get their turns.
+                    LOG.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", failure);
+                    turn.stream().abort();
+                }
+            }
+            toFlush.values().forEach(ResponseStream::flush);
+            toFlush.clear();
+        }
+    }
+}

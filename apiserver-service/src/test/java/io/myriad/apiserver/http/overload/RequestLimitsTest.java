@@ -1,0 +1,176 @@
+package io.myriad.apiserver.http.overload;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.flowcontrol.Flow;
+import io.myriad.apiserver.flowcontrol.FlowConfiguration;
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.transport.HttpListener;
+import io.myriad.apiserver.http.transport.InProcessTransport;
+import io.myriad.testing.Await;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Requests to a server that serves lists only as far as it is told to. */
+@Timeout(60)
+class RequestLimitsTest {
+    private static final String LIST = "/api/v1/pods";
+    private static final String ONE = "/api/v1/namespaces/a/pods/one";
+    private static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/n1";
+    private static final int MANY_OBJECTS = 10_000;
+
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final FlowControl control = new FlowControl(600, FlowConfiguration.ofNewCluster(), System::nanoTime,
+            new Random(1), meters);
+    private final OverloadGuard overload = new OverloadGuard();
+    private final RequestLimits limits = new RequestLimits(control, info -> MANY_OBJECTS, new BodyBudget(100_000),
+            Duration.ofMinutes(5), overload);
+    private final Semaphore lists = new Semaphore(0);
+    private final BlockingQueue<String> served = new LinkedBlockingQueue<>();
+    private HttpListener listener;
+
+    @BeforeEach
+    void open() throws Exception {
+        SslContext tls = SslContextBuilder.forClient().build(); // nobody connects
+        listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> tls,
+                HttpListener.Limits.standard(100), this::handle, InstantSource.system());
+    }
+
+    @AfterEach
+    void close() {
+        lists.release(100_000);
+        listener.close();
+        overload.close();
+    }
+
+    private void handle(HttpCall call) {
+        RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
+        User user = new User(call.header("User"), "", List.of(call.header("Group"), "system:authenticated"), Map.of());
+        if (!limits.admit(call, info, info.attributes(user))) {
+            return;
+        }
+        try (Flow.Seats seats = call.takeSeats()) {
+            assertThat(seats).isNotNull();
+            if (info.verb().equals("list")) {
+                lists.acquireUninterruptibly();
+            }
+            served.add(user.name());
+            call.respond(200, new byte[0]);
+        }
+    }
+
+    private CompletableFuture<String> send(String user, String group, String method, String path) {
+        return send(user, group, method, path, 0);
+    }
+
+    /** Sends a request; the answer is its status and when it may come again. */
+    private CompletableFuture<String> send(String user, String group, String method, String path, int bodyBytes) {
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        HttpHeaders fields = new DefaultHttpHeaders().add("User", user).add("Group", group);
+        InProcessTransport.send(listener.port(), method, path, fields, new byte[bodyBytes], List.of(),
+                new InProcessTransport.Receiver() {
+                    @Override
+                    public void head(int status, HttpHeaders headers) {
+                        answer.complete(status + " " + headers.getAll("Retry-After"));
+                    }
+
+                    @Override
+                    public void piece(byte[] data) {
+                        assertThat(new String(data, StandardCharsets.UTF_8)).startsWith("Too many requests");
+                    }
+
+                    @Override
+                    public void end() {}
+
+                    @Override
+                    public void broke(String why) {
+                        answer.complete(why);
+                    }
+                });
+        return answer;
+    }
+
+    private double count(String what, String schema) {
+        Gauge gauge = meters.get("apiserver_flowcontrol_current_" + what).tag("flow_schema", schema).gauge();
+        return gauge.value();
+    }
+
+    @Test
+    void anOverloadedServerRefusesAllButAdministratorsAndLeaderElections() throws Exception {
+        overload.measured(new Load(0, OverloadGuard.REFUSING.queueMillis() + 1, 0, 0));
+        assertThat(send("someone", "", "GET", ONE).get()).startsWith("429 [").doesNotContain("[]");
+        assertThat(send("admin", "system:masters", "GET", ONE).get()).startsWith("200");
+        assertThat(send("system:kube-scheduler", "", "PUT",
+                "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler").get()).startsWith("200");
+        overload.measured(OverloadGuard.REFUSING);
+        assertThat(send("someone", "", "GET", ONE).get()).startsWith("200");
+    }
+
+    @Test
+    void aFloodOfListsLeavesOthersQuick() throws Exception {
+        int sent = 400;
+        AtomicInteger rejected = new AtomicInteger();
+        for (int i = 0; i < sent; i++) {
+            send("flood", "people", "GET", LIST).thenAccept(answer -> {
+                if (answer.equals("429 [1]")) {
+                    rejected.incrementAndGet();
+                }
+            });
+        }
+        // Seven lists of eight seats each are served, and six queues of fifty are full.
+        Await.until("the flood waits", () -> count("inqueue_requests", "global-default") == 300
+                && count("executing_requests", "global-default") == 7 && rejected.get() == sent - 307);
+        assertThat(count("executing_seats", "global-default")).isEqualTo(56);
+
+        assertThat(send("system:node:n1", "system:nodes", "PUT", LEASE).get(20, TimeUnit.SECONDS)).startsWith("200");
+        assertThat(served).containsExactly("system:node:n1");
+
+        // There is no memory for such a body to wait.
+        assertThat(send("jane", "people", "PUT", ONE, 60_000).get(20, TimeUnit.SECONDS)).startsWith("429");
+        CompletableFuture<String> other = send("jane", "people", "PUT", ONE, 40_000);
+        Await.until("jane waits", () -> count("inqueue_requests", "global-default") == 301);
+        lists.release();
+        assertThat(other.get(20, TimeUnit.SECONDS)).startsWith("200");
+        assertThat(served).containsExactly("system:node:n1", "flood", "jane");
+    }
+
+    @Test
+    void cheapRequestsTakeOneSeat() throws Exception {
+        for (String path : List.of(LIST + "?limit=100", LIST + "?fieldSelector=spec.nodeName%3Dn1",
+                LIST + "?fieldSelector=metadata.name%3Dx")) {
+            CompletableFuture<String> answer = send("jane", "people", "GET", path);
+            Await.until("it is served", () -> count("executing_requests", "global-default") == 1);
+            assertThat(count("executing_seats", "global-default")).as(path).isOne();
+            lists.release();
+            assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("200");
+            Await.until("it has ended", () -> count("executing_requests", "global-default") == 0);
+        }
+    }
+}

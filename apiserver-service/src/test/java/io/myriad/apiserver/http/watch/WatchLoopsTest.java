@@ -1,0 +1,59 @@
+package io.myriad.apiserver.http.watch;
+
+import io.myriad.apiserver.http.stream.ReadyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class WatchLoopsTest {
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final List<String> calls = new ArrayList<>();
+
+    private record Watch(BooleanSupplier turn, ResponseStream stream, AtomicBoolean asked) implements WatchLoops.Turn {
+        @Override
+        public boolean run() {
+            return turn.getAsBoolean();
+        }
+    }
+
+    private Watch watch(String name, BooleanSupplier turn) {
+        ResponseStream stream = new ReadyStream(channel.eventLoop()) {
+            @Override
+            public Object connection() {
+                return name;
+            }
+
+            @Override
+            public void flush() {
+                calls.add("flush " + name);
+            }
+
+            @Override
+            public void abort() {
+                calls.add("abort " + name);
+            }
+        };
+        return new Watch(turn, stream, new AtomicBoolean());
+    }
+
+    @Test
+    void anErrorAbortsOneWatchAndTheOthersOfItsLoopAreServed() {
+        WatchLoops loops = new WatchLoops();
+        loops.ask(watch("before", () -> true));
+        loops.ask(watch("broken", () -> {
+            throw new StackOverflowError("a defect");
+        }));
+        loops.ask(watch("after", () -> true));
+
+        channel.runPendingTasks();
+
+        assertThat(calls).containsExactlyInAnyOrder("flush before", "abort broken", "flush after");
+    }
+}
