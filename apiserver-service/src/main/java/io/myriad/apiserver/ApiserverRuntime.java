@@ -69,7 +69,7 @@ import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.http.filter.RequestHeaderConfig;
-import io.myriad.apiserver.kind.ServiceStrategy;
+import io.myriad.apiserver.kind.core.service.ServiceStrategy;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.proxy.BackendClient;

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.ClientConfigRules;
+import io.myriad.apiserver.kind.validation.ClientConfigValidation;
 
 /** Validates the conversion strategy of a CustomResourceDefinition. */
 final class ConversionRules {
@@ -59,8 +59,8 @@ final class ConversionRules {
             errors.add(FieldError.required(AT + "webhookClientConfig", "required when strategy is set to Webhook"));
             return;
         }
-        errors.addAll(ClientConfigRules.check(AT + "webhookClientConfig", client));
-        if (!anyBundle && !ClientConfigRules.isBundle(client)) {
+        errors.addAll(ClientConfigValidation.check(AT + "webhookClientConfig", client));
+        if (!anyBundle && !ClientConfigValidation.isBundle(client)) {
             errors.add(FieldError.invalid(AT + "webhookClientConfig.caBundle", client.path("caBundle").asString(""),
                     "unable to load root certificates: unable to parse bytes as PEM block"));
         }

@@ -17,7 +17,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.custom.CustomSchema;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.value.JsonValues;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.cel.RuleEvaluator;
 
 /** The strategy of one version of a custom resource. */

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.apiserver.kind.ClientConfigRules;
+import io.myriad.apiserver.kind.validation.ClientConfigValidation;
 
 /**
  * A decoded CustomResourceDefinition. Immutable as long as the underlying object is not modified.
@@ -123,7 +123,7 @@ record Definition(ObjectNode object) {
 
     /** Whether the conversion webhook's certificates can be read, or there are none. */
     boolean hasBundle() {
-        return ClientConfigRules.isBundle(conversion().path("webhook").path("clientConfig"));
+        return ClientConfigValidation.isBundle(conversion().path("webhook").path("clientConfig"));
     }
 
     boolean convertsByWebhook() {

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Formats;
 import io.myriad.api.value.JsonValues;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.cel.CelEngine;
 
 /** The strategy of CustomResourceDefinitions themselves. */

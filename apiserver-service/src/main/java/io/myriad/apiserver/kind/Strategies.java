@@ -1,12 +1,47 @@
 package io.myriad.apiserver.kind;
 
+import io.myriad.api.GroupVersionKind;
+import io.myriad.apiserver.kind.admissionregistration.AdmissionPolicyStrategies;
+import io.myriad.apiserver.kind.admissionregistration.WebhookStrategies;
+import io.myriad.apiserver.kind.apiregistration.ApiServiceStrategy;
+import io.myriad.apiserver.kind.apps.ControllerRevisionStrategy;
+import io.myriad.apiserver.kind.apps.DaemonSetStrategy;
+import io.myriad.apiserver.kind.apps.DeploymentStrategy;
+import io.myriad.apiserver.kind.apps.ReplicaSetStrategy;
+import io.myriad.apiserver.kind.apps.StatefulSetStrategy;
+import io.myriad.apiserver.kind.autoscaling.AutoscalerStrategy;
+import io.myriad.apiserver.kind.batch.JobStrategies;
+import io.myriad.apiserver.kind.certificates.CertificateStrategies;
+import io.myriad.apiserver.kind.certificates.SigningRequestStrategy;
+import io.myriad.apiserver.kind.coordination.LeaseStrategy;
+import io.myriad.apiserver.kind.core.CoreStrategies;
+import io.myriad.apiserver.kind.core.PodTemplateStrategy;
+import io.myriad.apiserver.kind.core.QuotaStrategies;
+import io.myriad.apiserver.kind.core.ReplicationControllerStrategy;
+import io.myriad.apiserver.kind.core.VolumeStrategies;
+import io.myriad.apiserver.kind.core.pod.PodStrategy;
+import io.myriad.apiserver.kind.core.service.ServiceStrategy;
+import io.myriad.apiserver.kind.discovery.EndpointSliceStrategy;
+import io.myriad.apiserver.kind.events.EventStrategies;
+import io.myriad.apiserver.kind.flowcontrol.FlowControlStrategies;
+import io.myriad.apiserver.kind.networking.IngressStrategies;
+import io.myriad.apiserver.kind.networking.IpAllocationStrategies;
+import io.myriad.apiserver.kind.networking.NetworkPolicyStrategy;
+import io.myriad.apiserver.kind.node.RuntimeClassStrategy;
+import io.myriad.apiserver.kind.policy.PodDisruptionBudgetStrategy;
+import io.myriad.apiserver.kind.rbac.RbacStrategies;
+import io.myriad.apiserver.kind.resource.DeviceStrategies;
+import io.myriad.apiserver.kind.scheduling.PriorityClassStrategy;
+import io.myriad.apiserver.kind.storage.StorageStrategies;
+import io.myriad.apiserver.kind.storagemigration.StorageVersionMigrationStrategy;
+import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.api.GroupVersionKind;
 
 /**
  * Maps each group and kind to its strategy, which all versions of the kind share. Kinds without an entry use the
@@ -56,20 +91,20 @@ public final class Strategies {
     private void core(InstantSource clock, long eventSeconds) {
         put("", "Pod", new PodStrategy(clock));
         put("", "Service", new ServiceStrategy(List.of("IPv4")));
-        put("", "ConfigMap", CoreKinds.configMap());
-        put("", "Secret", CoreKinds.secret());
-        put("", "Namespace", CoreKinds.namespace());
-        put("", "Node", CoreKinds.node());
-        put("", "ServiceAccount", CoreKinds.serviceAccount());
-        put("", "Endpoints", CoreKinds.endpoints());
-        put("", "LimitRange", QuotaKinds.limitRange());
-        put("", "ResourceQuota", QuotaKinds.resourceQuota());
-        put("", "Event", EventKinds.core(eventSeconds));
-        put("events.k8s.io", "Event", EventKinds.events(eventSeconds));
+        put("", "ConfigMap", CoreStrategies.configMap());
+        put("", "Secret", CoreStrategies.secret());
+        put("", "Namespace", CoreStrategies.namespace());
+        put("", "Node", CoreStrategies.node());
+        put("", "ServiceAccount", CoreStrategies.serviceAccount());
+        put("", "Endpoints", CoreStrategies.endpoints());
+        put("", "LimitRange", QuotaStrategies.limitRange());
+        put("", "ResourceQuota", QuotaStrategies.resourceQuota());
+        put("", "Event", EventStrategies.core(eventSeconds));
+        put("events.k8s.io", "Event", EventStrategies.events(eventSeconds));
         put("", "PodTemplate", PodTemplateStrategy.create());
         put("", "ReplicationController", ReplicationControllerStrategy.create());
-        put("", "PersistentVolume", VolumeKinds.volume(clock));
-        put("", "PersistentVolumeClaim", VolumeKinds.claim());
+        put("", "PersistentVolume", VolumeStrategies.volume(clock));
+        put("", "PersistentVolumeClaim", VolumeStrategies.claim());
     }
 
     private void workloads() {
@@ -78,9 +113,9 @@ public final class Strategies {
         put("apps", "DaemonSet", new DaemonSetStrategy());
         put("apps", "StatefulSet", new StatefulSetStrategy());
         put("apps", "ControllerRevision", ControllerRevisionStrategy.create());
-        put("batch", "Job", BatchKinds.job());
-        put("batch", "CronJob", BatchKinds.cronJob());
-        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerKind.create());
+        put("batch", "Job", JobStrategies.job());
+        put("batch", "CronJob", JobStrategies.cronJob());
+        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerStrategy.create());
     }
 
     private void network() {
@@ -93,17 +128,17 @@ public final class Strategies {
     }
 
     private void storage(InstantSource clock) {
-        put("storage.k8s.io", "StorageClass", StorageKinds.storageClass());
-        put("storage.k8s.io", "CSIDriver", StorageKinds.csiDriver());
-        put("storage.k8s.io", "CSINode", StorageKinds.csiNode());
-        put("storage.k8s.io", "CSIStorageCapacity", StorageKinds.storageCapacity());
-        put("storage.k8s.io", "VolumeAttachment", StorageKinds.attachment());
-        put("storage.k8s.io", "VolumeAttributesClass", StorageKinds.attributesClass());
-        put("resource.k8s.io", "ResourceClaim", DeviceKinds.claim());
-        put("resource.k8s.io", "ResourceClaimTemplate", DeviceKinds.claimTemplate());
-        put("resource.k8s.io", "DeviceClass", DeviceKinds.deviceClass());
-        put("resource.k8s.io", "ResourceSlice", DeviceKinds.slice(clock));
-        put("resource.k8s.io", "DeviceTaintRule", DeviceKinds.taintRule(clock));
+        put("storage.k8s.io", "StorageClass", StorageStrategies.storageClass());
+        put("storage.k8s.io", "CSIDriver", StorageStrategies.csiDriver());
+        put("storage.k8s.io", "CSINode", StorageStrategies.csiNode());
+        put("storage.k8s.io", "CSIStorageCapacity", StorageStrategies.storageCapacity());
+        put("storage.k8s.io", "VolumeAttachment", StorageStrategies.attachment());
+        put("storage.k8s.io", "VolumeAttributesClass", StorageStrategies.attributesClass());
+        put("resource.k8s.io", "ResourceClaim", DeviceStrategies.claim());
+        put("resource.k8s.io", "ResourceClaimTemplate", DeviceStrategies.claimTemplate());
+        put("resource.k8s.io", "DeviceClass", DeviceStrategies.deviceClass());
+        put("resource.k8s.io", "ResourceSlice", DeviceStrategies.slice(clock));
+        put("resource.k8s.io", "DeviceTaintRule", DeviceStrategies.taintRule(clock));
     }
 
     private void policy() {
@@ -111,8 +146,8 @@ public final class Strategies {
         put("scheduling.k8s.io", "PriorityClass", PriorityClassStrategy.create());
         put("coordination.k8s.io", "Lease", LeaseStrategy.create());
         put("node.k8s.io", "RuntimeClass", RuntimeClassStrategy.create());
-        put("flowcontrol.apiserver.k8s.io", "FlowSchema", FlowControlKinds.flowSchema());
-        put("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration", FlowControlKinds.priorityLevel());
+        put("flowcontrol.apiserver.k8s.io", "FlowSchema", FlowControlStrategies.flowSchema());
+        put("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration", FlowControlStrategies.priorityLevel());
         put("rbac.authorization.k8s.io", "Role", RbacStrategies.role(false));
         put("rbac.authorization.k8s.io", "ClusterRole", RbacStrategies.role(true));
         put("rbac.authorization.k8s.io", "RoleBinding", RbacStrategies.binding(false));
@@ -123,14 +158,14 @@ public final class Strategies {
         String admission = "admissionregistration.k8s.io";
         put(admission, "ValidatingWebhookConfiguration", WebhookStrategies.webhooks(false));
         put(admission, "MutatingWebhookConfiguration", WebhookStrategies.webhooks(true));
-        put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyKinds.policy(false));
-        put(admission, "MutatingAdmissionPolicy", AdmissionPolicyKinds.policy(true));
-        put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(false));
-        put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyKinds.binding(true));
+        put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyStrategies.policy(false));
+        put(admission, "MutatingAdmissionPolicy", AdmissionPolicyStrategies.policy(true));
+        put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(false));
+        put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(true));
         put("apiregistration.k8s.io", "APIService", ApiServiceStrategy.create(clock));
         put("certificates.k8s.io", "CertificateSigningRequest", new SigningRequestStrategy(clock));
-        put("certificates.k8s.io", "ClusterTrustBundle", CertificateKinds.trustBundle());
-        put("certificates.k8s.io", "PodCertificateRequest", CertificateKinds.podCertificateRequest(clock));
-        put("storagemigration.k8s.io", "StorageVersionMigration", MigrationKind.create());
+        put("certificates.k8s.io", "ClusterTrustBundle", CertificateStrategies.trustBundle());
+        put("certificates.k8s.io", "PodCertificateRequest", CertificateStrategies.podCertificateRequest(clock));
+        put("storagemigration.k8s.io", "StorageVersionMigration", StorageVersionMigrationStrategy.create());
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Defaulting and validation of the built-in kinds, one {@link io.myriad.apiserver.kind.Strategy} per kind. {@link
+ * Defaulting and validation of the built-in kinds, one {@link io.myriad.apiserver.kind.strategy.Strategy} per kind. {@link
  * io.myriad.apiserver.kind.Strategies} maps kinds to strategies.
  */
 @NullMarked

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.apiserver.kind.AutoscalerAnnotations;
-import io.myriad.apiserver.kind.Defaults;
+import io.myriad.apiserver.kind.autoscaling.AutoscalerAnnotations;
+import io.myriad.apiserver.kind.strategy.Defaults;
 
 /**
  * Autoscalers: stored as {@code autoscaling/v2}, served as {@code autoscaling/v1} too, which knows the average use of CPU

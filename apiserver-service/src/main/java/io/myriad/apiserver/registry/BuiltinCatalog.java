@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Creates the catalog of built-in resources: stable versions, adjusted by {@code --runtime-config}. */
 public final class BuiltinCatalog {

@@ -6,7 +6,7 @@ import java.util.Set;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Converts objects between the stored and a served version of their kind. Pure and thread-safe. */
 public interface Conversion {

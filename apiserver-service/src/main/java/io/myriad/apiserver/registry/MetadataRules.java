@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.NameRule;
+import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.storage.StoredKind;
 
 /** Validates object metadata, as apimachinery does for every kind. */

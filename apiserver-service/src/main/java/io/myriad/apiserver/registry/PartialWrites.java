@@ -9,10 +9,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.ObjectType;
-import io.myriad.apiserver.kind.EphemeralContainers;
-import io.myriad.apiserver.kind.PodResize;
-import io.myriad.apiserver.kind.SigningRequestStatus;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.core.pod.EphemeralContainers;
+import io.myriad.apiserver.kind.core.pod.PodResize;
+import io.myriad.apiserver.kind.certificates.SigningRequestStatus;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /**
  * Subresources that show the whole object and update one part of it: finalizers of namespaces, approval of certificate

@@ -11,7 +11,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authorization.Authorizer;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
 

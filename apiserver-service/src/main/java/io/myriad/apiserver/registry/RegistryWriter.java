@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Writes objects on behalf of the server itself through the registry. */
 public final class RegistryWriter implements ObjectWriter {

@@ -22,7 +22,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
 
 /**

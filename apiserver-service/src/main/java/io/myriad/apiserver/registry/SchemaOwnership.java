@@ -17,7 +17,7 @@ import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.apply.ServerSideApply;
 import io.myriad.api.apply.Versions;
 import io.myriad.api.apply.Writer;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Maintains managed fields according to the schema of the kind. */
 public final class SchemaOwnership implements FieldOwnership {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.Resource;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.StoredKind;
 

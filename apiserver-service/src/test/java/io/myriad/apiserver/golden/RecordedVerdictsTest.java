@@ -40,7 +40,7 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.custom.DefinitionStrategy;
 import io.myriad.apiserver.kind.Strategies;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.BuiltinCatalog;
 import io.myriad.apiserver.registry.CatalogLookup;
 import io.myriad.apiserver.registry.DeviceAccessHooks;

@@ -22,7 +22,7 @@ import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.kind.Strategies;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 import io.myriad.apiserver.storage.Selection;

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

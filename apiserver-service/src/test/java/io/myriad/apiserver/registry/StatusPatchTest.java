@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -20,7 +20,7 @@ import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.Renewal;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.admission.AdmissionChain;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.Resource;
 import io.myriad.apiserver.kind.Strategies;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Completes the objects that recorded requests sent with what the server had added by the time it printed them. */
 final class SentObjects {

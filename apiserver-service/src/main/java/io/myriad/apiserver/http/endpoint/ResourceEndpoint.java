@@ -22,7 +22,7 @@ import io.myriad.apiserver.http.watch.WatchLoops;
 import io.myriad.apiserver.http.watch.WatchRegister;
 import io.myriad.apiserver.http.watch.WatchResponse;
 import io.myriad.apiserver.http.watch.WatchSlot;
-import io.myriad.apiserver.kind.Strategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Registry;

@@ -1,0 +1,113 @@
+package io.myriad.apiserver.kind.admissionregistration;
+
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.Expressions;
+import io.myriad.cel.ExpressionResult;
+import io.myriad.cel.ExpressionScope;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** Validates the match rules of webhooks and admission policies. */
+final class MatchValidation {
+    private static final int CONDITIONS_LIMIT = 64;
+    private static final String RESERVED_SUFFIX = ".static.k8s.io";
+    /** Nobody is asked about these: what rejected them would block all who need them, itself included. */
+    private static final Set<String> REVIEWS = Set.of("selfsubjectreviews.authentication.k8s.io",
+            "tokenreviews.authentication.k8s.io", "localsubjectaccessreviews.authorization.k8s.io",
+            "selfsubjectaccessreviews.authorization.k8s.io", "selfsubjectrulesreviews.authorization.k8s.io",
+            "subjectaccessreviews.authorization.k8s.io");
+
+    private MatchValidation() {}
+
+    /** Some names are for configurations that API servers read from files. */
+    static void name(Check configuration) {
+        Check name = configuration.at("metadata").at("name");
+        if (name.text().endsWith(RESERVED_SUFFIX)) {
+            name.invalid("names ending with \"" + RESERVED_SUFFIX
+                    + "\" are reserved for static manifest-based configurations and cannot be managed via the API");
+        }
+    }
+
+    /** The reviews that a rule names, which are not admitted. */
+    static Set<String> reviews(JsonNode rule) {
+        Set<String> named = new LinkedHashSet<>();
+        for (JsonNode group : rule.path("apiGroups")) {
+            for (JsonNode resource : rule.path("resources")) {
+                named.add(resource.stringValue("") + "." + group.stringValue(""));
+            }
+        }
+        named.retainAll(REVIEWS);
+        return named;
+    }
+
+    /** Rules are for all scopes when they name none. */
+    static void scopes(JsonNode rules) {
+        for (JsonNode rule : rules) {
+            if (rule instanceof ObjectNode object) {
+                Defaults.optionalText(object, "scope", "*");
+            }
+        }
+    }
+
+    static void rule(Check rule) {
+        for (String field : List.of("apiGroups", "apiVersions", "operations")) {
+            Check list = rule.at(field).required();
+            boolean star = list.value().valueStream().anyMatch(one -> one.stringValue("").equals("*"));
+            if (star && list.size() > 1) {
+                list.invalid("if '*' is present, must not specify other values");
+            }
+        }
+        rule.at("apiVersions").items(Check::required);
+        rule.at("operations").items(one -> one.oneOfAlways("*", "CONNECT", "CREATE", "DELETE", "UPDATE"));
+        resources(rule.at("resources").required());
+        rule.at("scope").oneOfWhenPresent("*", "Cluster", "Namespaced");
+    }
+
+    /** {@code *} is for all resources but not for their subresources, which may be named beside it. */
+    private static void resources(Check resources) {
+        Set<String> before = new HashSet<>();
+        boolean[] wholeIsNamed = {false};
+        resources.items(resource -> {
+            String name = resource.text();
+            int slash = name.indexOf('/');
+            if (resource.required().empty()) {
+                return;
+            }
+            if (slash < 0) {
+                // As upstream, whose last word counts.
+                wholeIsNamed[0] = !name.equals("*");
+            } else {
+                for (String all : List.of(name.substring(0, slash) + "/*", "*" + name.substring(slash))) {
+                    if (before.contains(all)) {
+                        resource.fresh().invalid("if '" + all + "' is present, must not specify " + name);
+                    }
+                }
+            }
+            before.add(name);
+        });
+        if (before.contains("*/*") && resources.size() > 1) {
+            resources.fresh().invalid("if '*/*' is present, must not specify other resources");
+        }
+        if (before.contains("*") && wholeIsNamed[0]) {
+            resources.fresh().invalid("if '*' is present, must not specify other resources without subresources");
+        }
+    }
+
+    /** @param scope what the expressions may name */
+    static void conditions(Check conditions, ExpressionScope scope) {
+        conditions.fresh().tooMany(CONDITIONS_LIMIT);
+        conditions.items(condition -> {
+            condition.at("name").required().named(Names::qualifiedName);
+            Expressions.check(condition.at("expression"), "", scope, ExpressionResult.CONDITION);
+        });
+        conditions.uniqueBy("name");
+    }
+}

@@ -1,0 +1,59 @@
+package io.myriad.apiserver.kind.core;
+
+import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
+import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
+import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.strategy.DisabledFields;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.NameRule;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+
+/** The strategy of ReplicationControllers. */
+public final class ReplicationControllerStrategy {
+    private ReplicationControllerStrategy() {}
+
+    /**
+     * Upstream labels a workload like its pods when it has no labels of its own. Both share them, so that the workload also gets
+     * those that are added for its selector.
+     */
+    public static Strategy create() {
+        return DeclaredStrategy.withStatus().generation().named(NameRule.FINAL_SUBDOMAIN).defaults(object -> {
+            ObjectNode spec = Defaults.object(object, "spec");
+            PodSpecDefaults.ofTemplate(spec.path("template"));
+            Defaults.number(spec, "replicas", 1);
+            JsonNode labels = spec.path("template").path("metadata").path("labels");
+            if (!labels.isEmpty()) {
+                if (spec.path("selector").isEmpty()) {
+                    spec.set("selector", labels.deepCopy());
+                }
+                PodTemplateValidation.labelAsPods(object, labels);
+            }
+        }).drops(object -> DisabledFields.dropFromPod(object.path("spec").path("template"))).rules(check -> {
+            Check spec = check.at("spec");
+            spec.at("replicas").min(0);
+            spec.at("minReadySeconds").min(0);
+            spec.at("selector").required();
+            Check template = spec.at("template");
+            if (!template.present()) {
+                template.required();
+                return;
+            }
+            Check labels = template.at("metadata").at("labels");
+            boolean matches = spec.at("selector").value().propertyStream()
+                    .allMatch(entry -> entry.getValue().equals(labels.key(entry.getKey()).value()));
+            if (!matches) {
+                labels.invalid("`selector` does not match template `labels`");
+            }
+            PodTemplateValidation.replacedPods(template);
+        }).warnsOfChange(PodTemplateValidation::warnings)
+                .statusRules((check, old) -> PodTemplateValidation.replicas(check.at("status"), old.path("status"),
+                        "fullyLabeledReplicas", "readyReplicas", "availableReplicas"))
+                .selectable(Map.of("status.replicas", List.of("status", "replicas")));
+    }
+}

@@ -1,0 +1,177 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.ResourceValidation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+
+/** Validates regular, init and ephemeral containers. */
+final class ContainerValidation {
+    private static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
+    private static final List<String> PROTOCOLS = List.of("TCP", "UDP", "SCTP");
+
+    private static final int RESTART_RULES_LIMIT = 20;
+    private static final int EXIT_CODES_LIMIT = 255;
+
+    /**
+     * What containers refer to in their pod.
+     *
+     * @param volumes its volumes
+     * @param claims the names of its resource claims
+     * @param template whether it is a template
+     */
+    record Context(MountValidation.Volumes volumes, Set<String> claims, boolean template) {}
+
+    private ContainerValidation() {}
+
+    static void validate(Check spec, Context context) {
+        Set<String> names = new HashSet<>();
+        Set<String> hostPorts = new HashSet<>();
+        for (String list : new String[]{"containers", "initContainers", "ephemeralContainers"}) {
+            Set<String> before = Set.copyOf(names);
+            spec.at(list).items(container -> {
+                Check name = container.at("name").required().named(Names::dns1123Label);
+                if (names.contains(name.text())) {
+                    name.fresh().duplicate();
+                } else if (!name.empty() || !list.equals("initContainers")) {
+                    names.add(name.text());
+                }
+                container(container, list, context, list.equals("containers") ? hostPorts : new HashSet<>());
+                EnvironmentValidation.validate(container, spec.at("volumes").value());
+                resizing(container.at("resizePolicy"), spec.at("restartPolicy").text());
+                securityContext(container.at("securityContext"), spec.at("hostUsers"));
+                if (list.equals("ephemeralContainers")) {
+                    EphemeralContainers.validate(container, before);
+                } else {
+                    // Those of init containers without a policy are not looked at.
+                    restartRules(container, list.equals("containers") || container.at("restartPolicy").present());
+                    boolean runsOnce = list.equals("initContainers") && !container.at("restartPolicy").is("Always");
+                    ProbeValidation.validate(container, !runsOnce, spec.at("terminationGracePeriodSeconds").number());
+                    if (runsOnce) {
+                        notRestarted(container.at("resizePolicy"));
+                    }
+                }
+            });
+        }
+    }
+
+    private static void container(Check container, String list, Context context, Set<String> hostPorts) {
+        Check image = container.at("image");
+        if (image.empty() && !context.template() || image.empty() && list.equals("ephemeralContainers")) {
+            image.required();
+        } else if (!image.text().equals(image.text().strip())) {
+            image.invalid("must not have leading or trailing whitespace");
+        } else if (image.empty()) {
+            image.required();
+        }
+        container.at("imagePullPolicy").required().oneOf(PULL_POLICIES);
+        container.at("terminationMessagePolicy").required().oneOf("File", "FallbackToLogsOnError");
+        container.at("terminationMessagePath").required();
+        ports(container.at("ports"), hostPorts);
+        MountValidation.validate(container, context.volumes());
+        ResourceValidation.container(container.at("resources"), context.claims());
+    }
+
+    private static void notRestarted(Check policies) {
+        policies.items(policy -> {
+            if (policy.at("restartPolicy").is("RestartContainer")) {
+                policy.at("restartPolicy")
+                        .invalid("must not be set to 'RestartContainer' for non-sidecar initContainers");
+            }
+        });
+    }
+
+    /** What happens when the amounts of a running container change. Upstream mostly names the list, not the element. */
+    private static void resizing(Check policies, String restartPolicy) {
+        policies.unique("", policy -> policy.path("resourceName").stringValue(""));
+        policies.items(policy -> {
+            oneOf(policies, policy.at("resourceName"), List.of("cpu", "memory"));
+            Check restart = policy.at("restartPolicy");
+            oneOf(policies, restart, List.of("NotRequired", "RestartContainer"));
+            if (restartPolicy.equals("Never") && !restart.is("NotRequired")) {
+                policies.fresh().invalidKey(restart.text(),
+                        "must be 'NotRequired' when pod `restartPolicy` is 'Never'");
+            }
+        });
+    }
+
+    private static void oneOf(Check blamed, Check text, List<String> supported) {
+        blamed.on(text.value()).required().oneOf(supported);
+    }
+
+    /** What becomes of a container that ends, by its exit code. */
+    private static void restartRules(Check container, boolean each) {
+        Check policy = container.at("restartPolicy").oneOfWhenPresent("Always", "Never", "OnFailure");
+        Check rules = container.at("restartPolicyRules");
+        if (!rules.empty() && !policy.present()) {
+            policy.required("must specify restartPolicy when restart rules are used");
+        }
+        if (!each) {
+            return;
+        }
+        rules.fresh().tooMany(RESTART_RULES_LIMIT);
+        rules.items(rule -> {
+            rule.at("action").oneOfAlways("Restart", "RestartAllContainers");
+            Check codes = rule.at("exitCodes");
+            if (codes.present()) {
+                codes.at("operator").oneOfAlways("In", "NotIn");
+                codes.at("values").tooMany(EXIT_CODES_LIMIT);
+            } else {
+                codes.required("must be specified");
+            }
+        });
+    }
+
+    private static void ports(Check ports, Set<String> hostPorts) {
+        Set<String> names = new HashSet<>();
+        ports.items(port -> {
+            Check name = port.at("name").named(Names::portName);
+            if (!name.empty() && name.passed() && !names.add(name.text())) {
+                name.duplicate();
+            }
+            Check number = port.at("containerPort");
+            if (number.number() == 0) {
+                number.add(FieldError.required(number.path(), ""));
+            } else {
+                number.range(1, 65535);
+            }
+            Check hostPort = port.at("hostPort");
+            if (hostPort.number() != 0) {
+                hostPort.range(1, 65535);
+                String key = port.at("protocol").text() + "/" + port.at("hostIP").text() + "/" + hostPort.number();
+                if (hostPort.passed() && !hostPorts.add(key)) {
+                    hostPort.add(FieldError.duplicate(hostPort.path(), key));
+                }
+            }
+            port.at("protocol").required().oneOf(PROTOCOLS);
+        });
+    }
+
+    private static void securityContext(Check context, Check hostUsers) {
+        if (!context.present()) {
+            return;
+        }
+        context.at("runAsUser").range(0, Integer.MAX_VALUE);
+        context.at("runAsGroup").range(0, Integer.MAX_VALUE);
+        Check mount = context.at("procMount").oneOfWhenPresent("Default", "Unmasked");
+        if (mount.is("Unmasked") && (!hostUsers.present() || hostUsers.isTrue())) {
+            mount.invalid("`hostUsers` must be false to use `Unmasked`");
+        }
+        PodSpecValidation.profiles(context);
+        WindowsValidation.options(context.at("windowsOptions"));
+        boolean escalationRefused = context.at("allowPrivilegeEscalation").present()
+                && !context.at("allowPrivilegeEscalation").isTrue();
+        if (escalationRefused && context.at("privileged").isTrue()) {
+            context.invalid("cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
+        }
+        boolean administrator = context.at("capabilities").at("add").value().valueStream()
+                .anyMatch(capability -> capability.stringValue("").equals("CAP_SYS_ADMIN"));
+        if (escalationRefused && administrator) {
+            context.invalid("cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds a new pod's own labels to the selectors that refer to them by key: {@code matchLabelKeys} and the like. */
+final class LabelKeys {
+    private LabelKeys() {}
+
+    static void select(ObjectNode pod) {
+        JsonNode labels = pod.path("metadata").path("labels");
+        JsonNode affinity = pod.path("spec").path("affinity");
+        for (String kind : List.of("podAffinity", "podAntiAffinity")) {
+            affinity.path(kind).path(SchedulingValidation.PREFERRED)
+                    .forEach(weighted -> select(weighted.path("podAffinityTerm"), labels));
+            affinity.path(kind).path(SchedulingValidation.REQUIRED).forEach(term -> select(term, labels));
+        }
+        pod.path("spec").path("topologySpreadConstraints").forEach(constraint -> select(constraint, labels));
+    }
+
+    private static void select(JsonNode term, JsonNode labels) {
+        // No selector selects nothing, whatever the keys are.
+        if (term.path("labelSelector") instanceof ObjectNode selector) {
+            select(selector, term.path("matchLabelKeys"), "In", labels);
+            select(selector, term.path("mismatchLabelKeys"), "NotIn", labels);
+        }
+    }
+
+    private static void select(ObjectNode selector, JsonNode keys, String operator, JsonNode labels) {
+        for (JsonNode key : keys) {
+            JsonNode value = labels.path(key.stringValue(""));
+            if (value.isString()) {
+                selector.withArray("matchExpressions").addObject().put("key", key.stringValue(""))
+                        .put("operator", operator).putArray("values").add(value);
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
+import io.myriad.apiserver.kind.validation.Check;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+
+/** Validates the annotations that mean something to Kubernetes itself, of pods and of templates. */
+final class PodAnnotationValidation {
+    static final String APP_ARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
+    static final String SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
+    static final String SECCOMP_PREFIX = "container.seccomp.security.alpha.kubernetes.io/";
+    private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
+    private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final String LOCALHOST = "localhost/";
+    private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
+
+    private PodAnnotationValidation() {}
+
+    /** Each annotation by itself. */
+    static void validate(Check annotations, JsonNode spec) {
+        Set<String> containers = new HashSet<>();
+        CONTAINER_LISTS
+                .forEach(list -> spec.path(list).forEach(one -> containers.add(one.path("name").stringValue(""))));
+        annotations.entries((key, annotation) -> {
+            String text = annotation.text();
+            if (key.equals(MIRROR) && spec.path("nodeName").stringValue("").isEmpty()) {
+                annotation.invalid("must set spec.nodeName if mirror pod annotation is set");
+            } else if (key.equals(DELETION_COST) && !isCost(text)) {
+                annotation.invalid("must be a 32bit integer");
+            } else if (key.equals(SECCOMP_POD) || key.startsWith(SECCOMP_PREFIX)) {
+                seccomp(annotations.at(key));
+            } else if (key.startsWith(APP_ARMOR_PREFIX)) {
+                if (!containers.contains(key.substring(APP_ARMOR_PREFIX.length()))) {
+                    annotation.fresh().invalid("container not found");
+                }
+                if (!List.of("", "runtime/default", "unconfined").contains(text) && !text.startsWith(LOCALHOST)) {
+                    annotation.fresh().invalid("invalid AppArmor profile name");
+                }
+            }
+        });
+    }
+
+    private static boolean isCost(String text) {
+        try {
+            Integer.parseInt(text);
+            return text.matches("-.*|0|[1-9].*");
+        } catch (NumberFormatException noNumber) {
+            return false;
+        }
+    }
+
+    private static void seccomp(Check profile) {
+        if (profile.text().startsWith(LOCALHOST)) {
+            VolumeSourceValidation.descending(profile.on(StringNode.valueOf(profile.text().substring(LOCALHOST.length()))));
+        } else if (!List.of("runtime/default", "docker/default", "unconfined").contains(profile.text())) {
+            profile.invalid("must be a valid seccomp profile");
+        }
+    }
+
+    /** What an update may not add, change or remove. */
+    static void unchanged(Check annotations, JsonNode before) {
+        Set<String> keys = new HashSet<>(before.propertyNames());
+        keys.addAll(annotations.value().propertyNames());
+        for (String key : keys) {
+            boolean fixed = key.equals(MIRROR) || key.startsWith(APP_ARMOR_PREFIX);
+            if (fixed && !annotations.value().path(key).equals(before.path(key))) {
+                annotations.key(key).forbidden("may not be added, changed or removed");
+            }
+        }
+    }
+
+    /** A profile that is given by an annotation and by a field is the same. */
+    static void matchFields(JsonNode annotations, Check spec) {
+        if (annotations.isEmpty()) {
+            return;
+        }
+        Check ofPod = spec.at("securityContext");
+        match(annotations.path(SECCOMP_POD), ofPod.at("seccompProfile"), ofPod.at("seccompProfile").value());
+        boolean windows = spec.at("os").at("name").is("windows");
+        for (String list : CONTAINER_LISTS) {
+            spec.at(list).items(container -> {
+                String name = container.at("name").text();
+                Check context = container.at("securityContext");
+                match(annotations.path(SECCOMP_PREFIX + name), context.at("seccompProfile"),
+                        context.at("seccompProfile").value());
+                if (!windows) {
+                    Check profile = context.at("appArmorProfile");
+                    match(annotations.path(APP_ARMOR_PREFIX + name), profile,
+                            profile.present() ? profile.value() : ofPod.at("appArmorProfile").value());
+                }
+            });
+        }
+    }
+
+    private static void match(JsonNode annotation, Check place, JsonNode profile) {
+        if (!annotation.isString() || !profile.isObject()) {
+            return;
+        }
+        String text = annotation.stringValue();
+        boolean sameType = switch (profile.path("type").stringValue("")) {
+            case "Unconfined" -> text.equals("unconfined");
+            case "RuntimeDefault" -> text.equals("runtime/default") || text.equals("docker/default");
+            case "Localhost" -> text.startsWith(LOCALHOST);
+            default -> true;
+        };
+        if (!sameType) {
+            place.at("type").forbidden("type in annotation and field must match");
+        } else if (text.startsWith(LOCALHOST)
+                && !text.substring(LOCALHOST.length()).equals(profile.path("localhostProfile").stringValue(""))) {
+            place.at("localhostProfile").forbidden("profile in annotation and field must match");
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Addresses;
+import io.myriad.apiserver.kind.validation.Check;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+
+
+/** Validates updates of a pod's status. */
+final class PodStatusValidation {
+    private static final String CLAIM = "claim:";
+    private static final int HEALTH_MESSAGE_LIMIT = 1024;
+    private static final long MAX_UID = 0xffffffffL;
+
+    private static final Set<String> CONDITIONS = Set.of("Initialized", "PodScheduled", "Ready");
+
+    private PodStatusValidation() {}
+
+    static void validate(Check status, JsonNode pod, JsonNode old) {
+        Check nominated = status.at("nominatedNodeName");
+        nominated.named(Names::dns1123Subdomain);
+        boolean assigned = !pod.path("spec").path("nodeName").stringValue("").isEmpty();
+        if (assigned && !nominated.empty()
+                && !nominated.is(old.path("status").path("nominatedNodeName").stringValue(""))) {
+            nominated.forbidden("may not be set once the pod is assigned to a node");
+        }
+        status.at("observedGeneration").min(0);
+        status.at("conditions").items(condition -> {
+            if (!CONDITIONS.contains(condition.at("type").text())) {
+                // Upstream names this field by its Go name.
+                condition.at("Type").on(condition.at("type").plain().value()).matches(Names::qualifiedName);
+            }
+            condition.at("observedGeneration").min(0);
+        });
+        status.at("qosClass").unchanged(old.path("status").path("qosClass"));
+        addresses(status, "podIP", "podIPs");
+        addresses(status, "hostIP", "hostIPs");
+        claims(status, pod.path("spec"));
+        terminatedStaysTerminated(status, old, "containerStatuses", "containers");
+        terminatedStaysTerminated(status, old, "initContainerStatuses", "initContainers");
+        boolean windows = pod.path("spec").path("os").path("name").stringValue("").equals("windows");
+        for (String list : new String[]{"containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"}) {
+            status.at(list).items(container -> container(container, windows));
+        }
+        allocated(status, "containerStatuses", pod.path("spec").path("containers"));
+        allocated(status, "initContainerStatuses", pod.path("spec").path("initContainers"));
+        status.at("ephemeralContainerStatuses").items(container -> {
+            if (!container.at("allocatedResourcesStatus").empty()) {
+                container.at("allocatedResourcesStatus").forbidden("cannot be set for a container status");
+            }
+        });
+    }
+
+    /** What a container got, and in what health, is what it asked for. */
+    private static void allocated(Check status, String list, JsonNode containers) {
+        status.at(list).items(one -> one.at("allocatedResourcesStatus").items(resource -> {
+            containers.valueStream().filter(container -> one.at("name").is(container.path("name").stringValue("")))
+                    .findFirst().ifPresent(container -> asked(resource.at("name"), container,
+                            status.at("extendedResourceClaimStatus").value()));
+            Set<String> ids = new HashSet<>();
+            resource.at("resources").items(device -> {
+                device.at("health").oneOfAlways("Healthy", "Unhealthy", "Unknown");
+                Check message = device.at("message");
+                if (message.present()) {
+                    message.required("must be non-empty if specified").maxLength(HEALTH_MESSAGE_LIMIT);
+                }
+                if (!ids.add(device.at("resourceID").text())) {
+                    device.at("resourceID").duplicate();
+                }
+            });
+        }));
+    }
+
+    private static void asked(Check name, JsonNode container, JsonNode extended) {
+        JsonNode resources = container.path("resources");
+        if (!name.text().startsWith(CLAIM)) {
+            if (!resources.path("requests").has(name.text())) {
+                name.invalid("must match one of the container's resource requests");
+            }
+            return;
+        }
+        Stream<String> claims = resources.path("claims").valueStream()
+                .map(claim -> claimed(claim.path("name"), claim.path("request")));
+        Stream<String> extendedClaims = extended.path("requestMappings").valueStream()
+                .filter(mapping -> mapping.path("containerName").equals(container.path("name"))
+                        && resources.path("requests").has(mapping.path("resourceName").stringValue("")))
+                .map(mapping -> claimed(extended.path("resourceClaimName"), mapping.path("requestName")));
+        if (Stream.concat(claims, extendedClaims).noneMatch(name::is)) {
+            name.invalid("must match one of the container's resource claims, as `claim:NAME/REQUEST` or `claim:NAME`");
+        }
+    }
+
+    private static String claimed(JsonNode claim, JsonNode request) {
+        return CLAIM + claim.stringValue("")
+                + (request.stringValue("").isEmpty() ? "" : "/" + request.stringValue(""));
+    }
+
+    /** Both forms of an address say the same; more than one are of different families. */
+    private static void addresses(Check status, String one, String all) {
+        Check addresses = status.at(all);
+        // The error names the element, not the field in it.
+        addresses.items(ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses::problems));
+        if (addresses.size() > 1) {
+            List<String> texts = addresses.value().valueStream().map(ip -> ip.path("ip").stringValue("")).toList();
+            if (texts.stream().anyMatch(text -> Addresses.parse(text) == null)) {
+                addresses.fresh().add(FieldError.internal(addresses.path(), "failed to check for dual stack"));
+            }
+            if (texts.stream().map(Addresses::isV6).distinct().count() != texts.size()) {
+                addresses.fresh().invalid("may specify no more than one IP for each IP family");
+            }
+        }
+        if (one.equals("podIP") && status.at(one).empty() != addresses.empty()) {
+            addresses.fresh().invalid("podIP and podIPs must either both be set or both be unset");
+        } else if (!addresses.empty() && !status.at(one).is(addresses.item(0).at("ip").text())) {
+            addresses.item(0).at("ip").invalid("must be equal to `" + one + "`");
+        }
+    }
+
+    /** Devices are those that the pod asks for. */
+    private static void claims(Check status, JsonNode spec) {
+        Set<String> asked = new HashSet<>();
+        spec.path("resourceClaims").forEach(claim -> asked.add(claim.path("name").stringValue("")));
+        status.at("resourceClaimStatuses").items(claim -> {
+            if (!asked.contains(claim.at("name").text())) {
+                claim.at("name").invalid("must match the name of an entry in `spec.resourceClaims`");
+            }
+            claim.at("resourceClaimName").matches(Names::dns1123Subdomain);
+        });
+        status.at("resourceClaimStatuses").unique("name", claim -> claim.path("name").stringValue(""));
+        Check extended = status.at("extendedResourceClaimStatus");
+        if (!extended.present()) {
+            return;
+        }
+        extended.at("resourceClaimName").required().named(Names::dns1123Subdomain);
+        extended.at("requestMappings").required("at least one request mapping is required");
+        Set<String> seen = new HashSet<>();
+        extended.at("requestMappings").items(mapping -> mapping(extended, mapping, spec, seen));
+    }
+
+    private static void mapping(Check extended, Check mapping, JsonNode spec, Set<String> seen) {
+        String resource = mapping.at("resourceName").text();
+        List<JsonNode> containers = Stream.of("initContainers", "containers")
+                .flatMap(list -> spec.path(list).valueStream())
+                .filter(container -> mapping.at("containerName").is(container.path("name").stringValue(""))).toList();
+        if (containers.isEmpty()) {
+            mapping.at("containerName")
+                    .invalid("must match the name of an entry in spec.initContainers.name or spec.containers.name");
+        } else if (!containers.getLast().path("resources").path("requests").has(resource)) {
+            mapping.at("resourceName").invalid("must match the extended resource name of an entry in "
+                    + "spec.initContainers.resources.requests or spec.containers.resources.requests");
+        }
+        // The error names no element.
+        extended.at("requestName").on(mapping.at("requestName").value()).plain().matches(Names::dns1123Label);
+        if (!seen.add(mapping.at("containerName").text() + "/" + resource + "/" + mapping.at("requestName").text())) {
+            mapping.at("containerName").duplicate();
+            mapping.at("resourceName").duplicate();
+            mapping.at("requestName").duplicate();
+        }
+    }
+
+    private static void container(Check container, boolean windows) {
+        Check user = container.at("user").at("linux");
+        if (user.present() && windows) {
+            user.forbidden("cannot be set for a windows pod");
+        } else if (user.present()) {
+            user.at("uid").range(0, MAX_UID);
+            user.at("gid").range(0, Integer.MAX_VALUE);
+            user.at("supplementalGroups").items(group -> group.range(0, Integer.MAX_VALUE));
+        }
+    }
+
+    /** With restart policy Never (and OnFailure after success) a container that ended does not run again. */
+    private static void terminatedStaysTerminated(Check status, JsonNode old, String list, String containers) {
+        String policy = old.path("spec").path("restartPolicy").stringValue("Always");
+        if (policy.equals("Always")) {
+            return;
+        }
+        for (JsonNode before : old.path("status").path(list)) {
+            JsonNode ended = before.path("state").path("terminated");
+            boolean mayRestart = policy.equals("OnFailure") && ended.path("exitCode").intValue(0) != 0
+                    || restartable(old.path("spec").path(containers), before.path("name").stringValue(""));
+            if (!ended.isObject() || mayRestart) {
+                continue;
+            }
+            status.at(list).items(now -> {
+                if (now.at("name").text().equals(before.path("name").stringValue(""))
+                        && !now.at("state").at("terminated").present()) {
+                    now.at("state").forbidden("may not be transitioned to non-terminated state");
+                }
+            });
+        }
+    }
+
+    private static boolean restartable(JsonNode containers, String name) {
+        for (JsonNode container : containers) {
+            if (container.path("name").stringValue("").equals(name)) {
+                return container.path("restartPolicy").stringValue("").equals("Always")
+                        || !container.path("restartPolicyRules").isEmpty();
+            }
+        }
+        return false;
+    }
+}

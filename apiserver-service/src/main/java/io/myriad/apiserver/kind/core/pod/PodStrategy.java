@@ -1,0 +1,216 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Timestamps;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.strategy.DisabledFields;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Check;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** The strategy of pods. */
+public final class PodStrategy implements Strategy {
+    private static final long DEFAULT_GRACE_SECONDS = 30;
+
+    private final InstantSource clock;
+
+    public PodStrategy(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void applyDefaults(ObjectNode pod) {
+        ObjectNode spec = Defaults.object(pod, "spec");
+        PodSpecDefaults.apply(spec);
+        PodSpecDefaults.ofPod(spec);
+        if (pod.path("status") instanceof ObjectNode status) {
+            addresses(status);
+        }
+    }
+
+    @Override
+    public boolean statusStandsAlone() {
+        return true;
+    }
+
+    /** The two forms of the pod's address in step; the older field wins, for clients that know no other. */
+    private static void addresses(ObjectNode status) {
+        String older = status.path("podIP").stringValue("");
+        String newer = status.path("podIPs").path(0).path("ip").stringValue("");
+        if (!older.isEmpty() && !older.equals(newer)) {
+            status.putArray("podIPs").addObject().put("ip", older);
+        } else if (older.isEmpty() && !newer.isEmpty()) {
+            status.put("podIP", newer);
+        }
+    }
+
+    @Override
+    public void dropDisabledFields(ObjectNode pod) {
+        DisabledFields.dropFromPod(pod);
+        JsonNode status = pod.path("status");
+        DisabledFields.drop(status, "nodeAllocatableResourceClaimStatuses", "volumeHealth");
+        for (String list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
+            status.path(list).forEach(container -> container.path("volumeMounts")
+                    .forEach(mount -> DisabledFields.drop(mount, "volumeStatus")));
+        }
+    }
+
+    @Override
+    public void prepareForCreate(ObjectNode pod) {
+        LabelKeys.select(pod);
+        AppArmorProfiles.fromAnnotations(pod);
+        PodLevelResources.complete(pod.path("spec"));
+        ObjectNode status = pod.putObject("status");
+        status.put("phase", "Pending");
+        status.put("qosClass", QualityOfService.of(pod.path("spec")));
+        if (!pod.path("spec").path("schedulingGates").isEmpty()) {
+            status.putArray("conditions").addObject().put("lastProbeTime", (String) null)
+                    .put("lastTransitionTime", Timestamps.format(clock.instant()))
+                    .put("message", "Scheduling is blocked due to non-empty scheduling gates")
+                    .put("reason", "SchedulingGated").put("status", "False").put("type", "PodScheduled");
+        }
+    }
+
+    @Override
+    public void prepareForUpdate(Target target, ObjectNode pod, ObjectNode old) {
+        switch (target) {
+            case MAIN -> {
+                Defaults.keep(pod, old, "status");
+                // Older clients do not know the pod's own resources, and drop them.
+                if (!pod.path("spec").hasNonNull("resources")) {
+                    Defaults.keep(Defaults.object(pod, "spec"), old.path("spec"), "resources");
+                }
+            }
+            case STATUS -> {
+                Defaults.keep(pod, old, "spec");
+                keepMetadata(pod, old);
+                if (pod.path("status").path("qosClass").stringValue("").isEmpty()) {
+                    Defaults.keep(Defaults.object(pod, "status"), old.path("status"), "qosClass");
+                }
+                ObjectNode status = Defaults.object(pod, "status");
+                keepGenerations(status, old.path("status"));
+                // Older clients do not know these either.
+                for (String field : List.of("resourceClaimStatuses", "extendedResourceClaimStatus")) {
+                    if (!status.hasNonNull(field)) {
+                        Defaults.keep(status, old.path("status"), field);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Old kubelets do not send back which generation a status, or a condition in it, is about. */
+    private static void keepGenerations(ObjectNode status, JsonNode old) {
+        keepGeneration(status, old);
+        Map<String, Iterator<JsonNode>> before = new HashMap<>();
+        for (JsonNode condition : status.path("conditions")) {
+            String type = condition.path("type").stringValue("");
+            Iterator<JsonNode> same = before.computeIfAbsent(type, any -> old.path("conditions").valueStream()
+                    .filter(one -> one.path("type").stringValue("").equals(type)).iterator());
+            if (same.hasNext() && condition instanceof ObjectNode now) {
+                keepGeneration(now, same.next());
+            }
+        }
+    }
+
+    private static void keepGeneration(ObjectNode status, JsonNode old) {
+        if (status.path("observedGeneration").longValue(0) == 0 && old.has("observedGeneration")) {
+            status.set("observedGeneration", old.get("observedGeneration"));
+        }
+    }
+
+    /** A status update may not end a pod or change its owners. */
+    private static void keepMetadata(ObjectNode pod, ObjectNode old) {
+        if (pod.path("metadata") instanceof ObjectNode metadata) {
+            Defaults.keep(metadata, old.path("metadata"), "deletionTimestamp");
+            Defaults.keep(metadata, old.path("metadata"), "ownerReferences");
+        }
+    }
+
+    @Override
+    public Set<String> resetFields(Target target) {
+        return target == Target.MAIN
+                ? Set.of("status")
+                : Set.of("spec", "metadata.deletionTimestamp", "metadata.ownerReferences");
+    }
+
+    @Override
+    public List<FieldError> validateCreate(ObjectNode pod) {
+        List<FieldError> errors = new ArrayList<>();
+        Check root = Check.of(pod, errors);
+        Check spec = root.at("spec");
+        PodSpecValidation.validate(spec, false);
+        Check annotations = root.at("metadata").at("annotations");
+        PodAnnotationValidation.validate(annotations, spec.value());
+        PodAnnotationValidation.matchFields(annotations.value(), spec);
+        if (!spec.at("ephemeralContainers").empty()) {
+            spec.at("ephemeralContainers").forbidden("cannot be set on create");
+        }
+        if (!spec.at("schedulingGates").empty() && !spec.at("nodeName").empty()) {
+            spec.at("nodeName").forbidden("cannot be set until all schedulingGates have been cleared");
+        }
+        return errors;
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
+        // Pods are changed by programs, which nobody watches.
+        return old == null ? PodWarnings.ofPod(pod) : List.of();
+    }
+
+    @Override
+    public List<FieldError> validateUpdate(Target target, ObjectNode pod, ObjectNode old) {
+        List<FieldError> errors = new ArrayList<>();
+        Check root = Check.of(pod, errors);
+        Check annotations = root.at("metadata").at("annotations");
+        PodAnnotationValidation.unchanged(annotations, old.path("metadata").path("annotations"));
+        PodAnnotationValidation.validate(annotations, pod.path("spec"));
+        if (target == Target.STATUS) {
+            PodStatusValidation.validate(root.at("status"), pod, old);
+            return errors;
+        }
+        PodSpecValidation.validate(root.at("spec"), false);
+        PodUpdateValidation.validate(root.at("spec"), old.path("spec"));
+        return errors;
+    }
+
+    @Override
+    public boolean tracksGeneration() {
+        return true;
+    }
+
+    @Override
+    public long gracePeriodSeconds(ObjectNode pod, @Nullable Long requested) {
+        String phase = pod.path("status").path("phase").stringValue("");
+        // Nothing runs yet, or any more: there is nothing to wait for.
+        if (pod.path("spec").path("nodeName").stringValue("").isEmpty() || phase.equals("Failed")
+                || phase.equals("Succeeded")) {
+            return 0;
+        }
+        long period = requested != null
+                ? requested
+                : pod.path("spec").path("terminationGracePeriodSeconds").longValue(DEFAULT_GRACE_SECONDS);
+        return period < 0 ? 1 : period;
+    }
+
+    @Override
+    public Map<String, List<String>> selectableFields() {
+        return Map.of("spec.nodeName", List.of("spec", "nodeName"), "spec.restartPolicy",
+                List.of("spec", "restartPolicy"), "spec.schedulerName", List.of("spec", "schedulerName"),
+                "spec.serviceAccountName", List.of("spec", "serviceAccountName"), "spec.hostNetwork",
+                List.of("spec", "hostNetwork"), "status.phase", List.of("status", "phase"), "status.podIP",
+                List.of("status", "podIP"), "status.podIPs", List.of("status", "podIPs"), "status.nominatedNodeName",
+                List.of("status", "nominatedNodeName"));
+    }
+}

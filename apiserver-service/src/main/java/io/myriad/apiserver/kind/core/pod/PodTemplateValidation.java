@@ -1,0 +1,196 @@
+package io.myriad.apiserver.kind.core.pod;
+
+import io.myriad.api.FieldError;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/** Validation rules that are common to the kinds with a pod template. */
+public final class PodTemplateValidation {
+    private PodTemplateValidation() {}
+
+    /**
+     * Selector and template fit together.
+     *
+     * @param spec the spec that has both
+     * @param selectorMayBeMissing whether an absent selector is no error of its own
+     */
+    public static void selectorAndTemplate(Check spec, boolean selectorMayBeMissing, boolean conversionErrors) {
+        Check selector = spec.at("selector");
+        int before = selector.errorCount();
+        if (!selector.present()) {
+            if (!selectorMayBeMissing) {
+                selector.required();
+            }
+        } else {
+            LabelValidation.selector(selector);
+            if (selector.at("matchLabels").empty() && selector.at("matchExpressions").empty()) {
+                selector.invalid("empty selector is invalid");
+            }
+        }
+        boolean broken = selector.errorCount() > before && selector.passed() && selector.present();
+        if (broken && conversionErrors) {
+            selector.fresh().add(FieldError.invalid(selector.path(), "", "invalid label selector"));
+        }
+        Check template = spec.at("template");
+        Check labels = template.at("metadata").at("labels");
+        boolean comparable = !broken && !(selector.present() && selector.empty());
+        if (comparable && (!selector.present() || !matches(selector.value(), labels.value()))) {
+            labels.invalid("`selector` does not match template `labels`");
+        }
+    }
+
+    /** A {@code metav1.LabelSelector} selects what it is for. */
+    public static void matches(Check selector, Check labels) {
+        if (!selector.present() || isSelector(selector.value()) && !matches(selector.value(), labels.value())) {
+            labels.invalid("`selector` does not match template `labels`");
+        }
+    }
+
+    /** Whether a selector can be used at all. */
+    public static boolean isSelector(JsonNode selector) {
+        List<FieldError> errors = new ArrayList<>();
+        LabelValidation.selector(Check.of(selector, errors));
+        return errors.isEmpty();
+    }
+
+    private static boolean matches(JsonNode selector, JsonNode labels) {
+        Map<String, String> map = new HashMap<>();
+        labels.forEachEntry((key, value) -> map.put(key, value.stringValue("")));
+        return LabelSelector.of(selector).matches(map);
+    }
+
+    /** The template of pods that are replaced for ever. */
+    public static void replacedPods(Check template) {
+        replacedPods(template, Set.of());
+    }
+
+    /** @param claimed the volumes that each pod gets besides those of the template */
+    public static void replacedPods(Check template, Set<String> claimed) {
+        metadata(template);
+        PodSpecValidation.validate(template.at("spec"), true, claimed);
+        Check policy = template.at("spec").at("restartPolicy");
+        if (!policy.empty() && !policy.is("Always") && List.of("OnFailure", "Never").contains(policy.text())) {
+            policy.add(FieldError.notSupported(policy.path(), policy.text(), List.of("Always")));
+        }
+        Check deadline = template.at("spec").at("activeDeadlineSeconds");
+        if (deadline.present()) {
+            deadline.forbidden("activeDeadlineSeconds in ReplicaSet is not Supported");
+        }
+    }
+
+    /** Upstream names the labels and annotations of a template without {@code metadata}. */
+    public static void metadata(Check template) {
+        LabelValidation.labels(template.at("labels").on(template.at("metadata").at("labels").value()));
+        Check annotations = template.at("annotations").on(template.at("metadata").at("annotations").value());
+        LabelValidation.annotations(annotations);
+        PodAnnotationValidation.validate(annotations, template.at("spec").value());
+        PodAnnotationValidation.matchFields(annotations.value(), template.at("spec"));
+    }
+
+    /** A number of pods, or a percentage; {@code percentLimit} 0 means any. */
+    public static void intOrPercent(Check check, int percentLimit) {
+        if (!check.present()) {
+            return;
+        }
+        if (check.value().isString()) {
+            check.matches(Names::percent);
+            if (check.passed() && percentLimit > 0 && isAbove(percentLimit, check.text())) {
+                check.invalid("must not be greater than " + percentLimit + "%");
+            }
+        } else {
+            check.min(0);
+        }
+    }
+
+    private static boolean isAbove(int limit, String percent) {
+        try {
+            return Integer.parseInt(percent.substring(0, percent.length() - 1)) > limit;
+        } catch (NumberFormatException tooLarge) {
+            return true;
+        }
+    }
+
+    /** Whether a number or percentage is zero; so is a text that is neither. */
+    public static boolean isZero(Check check) {
+        return check.value().isString() ? !check.text().matches("0*[1-9]\\d*%?") : check.number() == 0;
+    }
+
+    /**
+     * The status of a kind that keeps replicas.
+     *
+     * @param parts the counts of replicas in some state, none of which can be above {@code replicas}
+     */
+    public static void replicas(Check status, JsonNode before, String... parts) {
+        counts(status);
+        for (String part : parts) {
+            if (status.at(part).number() > status.at("replicas").number()) {
+                status.at(part).fresh().invalid("cannot be greater than status.replicas");
+            }
+        }
+        if (status.at("availableReplicas").number() > status.at("readyReplicas").number()) {
+            status.at("availableReplicas").fresh().invalid("cannot be greater than readyReplicas");
+        }
+        collisions(status, before);
+    }
+
+    /** Collisions of names are never fewer than there were. */
+    public static void collisions(Check status, JsonNode before) {
+        Check collisions = status.at("collisionCount");
+        if (before.hasNonNull("collisionCount") && collisions.number() < before.path("collisionCount").longValue(0)) {
+            collisions.invalid("cannot be decremented");
+        }
+    }
+
+    /** What is said of a template, and to those who create an object with it of the object's name. */
+    public static List<String> warnings(JsonNode object, @Nullable JsonNode old) {
+        List<String> texts = new ArrayList<>(old == null ? PodWarnings.ofName(object) : List.of());
+        texts.addAll(templateWarnings(object, old, "spec", "template"));
+        return texts;
+    }
+
+    /** What is said of the template at a path, unless the update changes nothing that counts: then it was said before. */
+    public static List<String> templateWarnings(JsonNode object, @Nullable JsonNode old, String... path) {
+        if (old != null && generation(object) == generation(old)) {
+            return List.of();
+        }
+        JsonNode template = object;
+        for (String field : path) {
+            template = template.path(field);
+        }
+        return PodWarnings.ofTemplate(String.join(".", path), template);
+    }
+
+    private static long generation(JsonNode object) {
+        return object.path("metadata").path("generation").longValue(0);
+    }
+
+    /** Every status count is at least zero. */
+    public static void counts(Check status) {
+        for (String field : status.value().propertyNames()) {
+            if (status.at(field).value().isNumber()) {
+                status.at(field).min(0);
+            }
+        }
+    }
+
+    /** Gives a workload without labels the labels of its pod template. */
+    public static void labelAsPods(ObjectNode workload, JsonNode labels) {
+        ObjectNode metadata = Defaults.object(workload, "metadata");
+        if (metadata.path("labels").isEmpty() && !labels.isEmpty()) {
+            metadata.set("labels", labels);
+        }
+    }
+}

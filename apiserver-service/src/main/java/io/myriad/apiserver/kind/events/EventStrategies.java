@@ -1,0 +1,125 @@
+package io.myriad.apiserver.kind.events;
+
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.NameRule;
+import io.myriad.apiserver.storage.ProtobufIndexer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+
+
+/** Events, which the core group and {@code events.k8s.io} serve with other names. Errors use those of the core group. */
+public final class EventStrategies {
+    private static final int TEXT_LIMIT = 128;
+    private static final int NOTE_LIMIT = 1024;
+    /** What never changes after an event was made with its newer names, and how the core group calls it. */
+    private static final Map<String, String> IMMUTABLE = Map.ofEntries(Map.entry("regarding", "involvedObject"),
+            Map.entry("reason", "reason"), Map.entry("note", "message"), Map.entry("deprecatedSource", "source"),
+            Map.entry("deprecatedFirstTimestamp", "firstTimestamp"),
+            Map.entry("deprecatedLastTimestamp", "lastTimestamp"), Map.entry("deprecatedCount", "count"),
+            Map.entry("type", "type"), Map.entry("eventTime", "eventTime"), Map.entry("action", "action"),
+            Map.entry("related", "related"), Map.entry("reportingController", "reportingController"),
+            Map.entry("reportingInstance", "reportingInstance"));
+
+    private EventStrategies() {}
+
+    /** @param seconds how long events are kept */
+    public static Strategy core(long seconds) {
+        return eventWith(seconds,
+                check -> common(check, check.at("involvedObject"), check.at("reportingComponent"),
+                        check.at("message")))
+                .named(NameRule.PATH_SEGMENT);
+    }
+
+    public static Strategy events(long seconds) {
+        return eventWith(seconds,
+                check -> common(check, renamed(check, "regarding"), check.at("reportingController"),
+                        renamed(check, "note")))
+                .createRules(EventStrategies::create).updateRules(EventStrategies::update);
+    }
+
+    private static DeclaredStrategy eventWith(long seconds, Consumer<Check> rules) {
+        return DeclaredStrategy.plain().createsOnUpdate().expires(event -> seconds).rules(rules)
+                .selectable(Map.ofEntries(Map.entry("involvedObject.kind", List.of("involvedObject", "kind")),
+                        Map.entry("involvedObject.namespace", List.of("involvedObject", "namespace")),
+                        Map.entry("involvedObject.name", List.of("involvedObject", "name")),
+                        Map.entry("involvedObject.uid", List.of("involvedObject", "uid")),
+                        Map.entry("involvedObject.apiVersion", List.of("involvedObject", "apiVersion")),
+                        Map.entry("involvedObject.resourceVersion", List.of("involvedObject", "resourceVersion")),
+                        Map.entry("involvedObject.fieldPath", List.of("involvedObject", "fieldPath")),
+                        Map.entry("reason", List.of("reason")),
+                        Map.entry("reportingComponent", List.of("reportingComponent")),
+                        Map.entry("source",
+                                List.of("source", "component", ProtobufIndexer.OR, "reportingComponent")),
+                        Map.entry("type", List.of("type"))));
+    }
+
+    private static Check renamed(Check check, String field) {
+        return check.at(IMMUTABLE.getOrDefault(field, field)).on(check.at(field).value());
+    }
+
+    private static void common(Check check, Check object, Check controller, Check message) {
+        Check involved = object.at("namespace");
+        String namespace = check.at("metadata").at("namespace").text();
+        boolean timed = check.at("eventTime").present();
+        boolean fits = involved.empty()
+                ? namespace.isEmpty() || namespace.equals("default") || timed && namespace.equals("kube-system")
+                : timed || involved.is(namespace);
+        if (!fits) {
+            involved.invalid("does not match event.namespace");
+        }
+        if (!timed) {
+            return;
+        }
+        controller.required();
+        controller.fresh().plain().matches(Names::qualifiedName);
+        for (String field : List.of("reportingInstance", "action", "reason")) {
+            limited(check.at(field).required(), TEXT_LIMIT);
+        }
+        limited(message, NOTE_LIMIT);
+    }
+
+    private static void limited(Check text, int length) {
+        if (text.text().length() > length) {
+            text.invalid("can have at most " + length + " characters");
+        }
+    }
+
+    private static void create(Check check) {
+        series(check);
+        check.at("eventTime").required();
+        Check type = check.at("type");
+        if (!List.of("Normal", "Warning").contains(type.text())) {
+            type.invalid("has invalid value: " + type.text());
+        }
+        for (String old : List.of("deprecatedFirstTimestamp", "deprecatedLastTimestamp", "deprecatedCount",
+                "deprecatedSource")) {
+            Check field = renamed(check, old);
+            if (!field.zero()) {
+                field.invalid("needs to be unset");
+            }
+        }
+    }
+
+    private static void series(Check check) {
+        Check series = check.at("series");
+        if (series.present()) {
+            if (series.at("count").number() < 2) {
+                series.at("count").invalid("should be at least 2");
+            }
+            series.at("lastObservedTime").required();
+        }
+    }
+
+    private static void update(Check check, JsonNode old) {
+        if (!check.at("series").value().equals(old.path("series"))) {
+            series(check);
+        }
+        IMMUTABLE.keySet().forEach(field -> renamed(check, field).unchanged(old.path(field)));
+    }
+}

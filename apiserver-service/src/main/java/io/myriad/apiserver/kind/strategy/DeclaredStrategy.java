@@ -1,0 +1,318 @@
+package io.myriad.apiserver.kind.strategy;
+
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.NameRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+
+
+/**
+ * A strategy composed of functions, for kinds that need no class of their own. Configured once before use, then
+ * immutable.
+ */
+public final class DeclaredStrategy implements Strategy {
+    /** Looks at an update: the new object as a check, and the old one. */
+    public interface UpdateRule extends BiConsumer<Check, ObjectNode> {}
+
+    /** What is said of an object, given the one that it replaces, or null. */
+    public interface Warnings {
+        List<String> of(ObjectNode object, @Nullable ObjectNode old);
+    }
+
+    private NameRule nameRule = NameRule.SUBDOMAIN;
+    private boolean status;
+    private boolean generation;
+    private boolean createsOnUpdate;
+    private boolean unconditionalUpdates = true;
+    private boolean byNamespace = true;
+    private boolean statusKeepsMetadata;
+    private Map<String, List<String>> selectable = Map.of();
+    private List<String> renewed = List.of();
+    private boolean heartbeats;
+    private Consumer<ObjectNode> defaults = object -> {};
+    private Consumer<ObjectNode> disabled = object -> {};
+    private Consumer<ObjectNode> creation = object -> {};
+    private BiConsumer<ObjectNode, ObjectNode> update = (object, old) -> {};
+    private BiConsumer<ObjectNode, ObjectNode> statusUpdate = (object, old) -> {};
+    private Consumer<Check> rules = check -> {};
+    private Consumer<Check> createRules = check -> {};
+    private UpdateRule updateRules = (check, old) -> {};
+    private UpdateRule statusRules = (check, old) -> {};
+    private Warnings warnings = (object, old) -> List.of();
+    private ToLongFunction<ObjectNode> timeToLive = object -> 0;
+
+    /** A kind whose status, if any, is written along with the rest. */
+    public static DeclaredStrategy plain() {
+        return new DeclaredStrategy();
+    }
+
+    /** A kind whose status is written by the status subresource alone. */
+    public static DeclaredStrategy withStatus() {
+        DeclaredStrategy strategy = new DeclaredStrategy();
+        strategy.status = true;
+        return strategy;
+    }
+
+    public DeclaredStrategy named(NameRule rule) {
+        nameRule = rule;
+        return this;
+    }
+
+    public DeclaredStrategy generation() {
+        generation = true;
+        return this;
+    }
+
+    public DeclaredStrategy createsOnUpdate() {
+        createsOnUpdate = true;
+        return this;
+    }
+
+    /** Updates must say which version they replace. */
+    public DeclaredStrategy conditionalUpdates() {
+        unconditionalUpdates = false;
+        return this;
+    }
+
+    public DeclaredStrategy selectable(Map<String, List<String>> fields) {
+        selectable = fields;
+        return this;
+    }
+
+    /** The time that holders renew. */
+    public DeclaredStrategy renewed(String... path) {
+        renewed = List.of(path);
+        return this;
+    }
+
+    /** Conditions have times of heartbeats. */
+    public DeclaredStrategy heartbeats() {
+        heartbeats = true;
+        return this;
+    }
+
+    public DeclaredStrategy defaults(Consumer<ObjectNode> setter) {
+        defaults = setter;
+        return this;
+    }
+
+    /** Removes the fields of features that are off. */
+    public DeclaredStrategy drops(Consumer<ObjectNode> remover) {
+        disabled = remover;
+        return this;
+    }
+
+    /** What creation resets besides the status. */
+    public DeclaredStrategy onCreate(Consumer<ObjectNode> setter) {
+        creation = setter;
+        return this;
+    }
+
+    /** What an update keeps besides the status. */
+    public DeclaredStrategy onUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
+        update = setter;
+        return this;
+    }
+
+    /** What a write of the status sets besides what was sent. */
+    public DeclaredStrategy onStatusUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
+        statusUpdate = setter;
+        return this;
+    }
+
+    public DeclaredStrategy rules(Consumer<Check> check) {
+        rules = check;
+        return this;
+    }
+
+    /** What holds for new objects besides. */
+    public DeclaredStrategy createRules(Consumer<Check> check) {
+        createRules = check;
+        return this;
+    }
+
+    public DeclaredStrategy updateRules(UpdateRule check) {
+        updateRules = check;
+        return this;
+    }
+
+    /** What a write of the status must keep to. */
+    public DeclaredStrategy statusRules(UpdateRule check) {
+        statusRules = check;
+        return this;
+    }
+
+    /** A write of the status changes no labels, annotations, finalizers or owners. */
+    public DeclaredStrategy statusKeepsMetadata() {
+        statusKeepsMetadata = true;
+        return this;
+    }
+
+    /** Field selectors may not name the namespace. */
+    public DeclaredStrategy notSelectableByNamespace() {
+        byNamespace = false;
+        return this;
+    }
+
+    /** What clients are told about an object that is accepted all the same. */
+    public DeclaredStrategy warns(Function<ObjectNode, List<String>> texts) {
+        return warnsOfChange((object, old) -> texts.apply(object));
+    }
+
+    /** As {@link #warns}, for what is said once only. */
+    public DeclaredStrategy warnsOfChange(Warnings texts) {
+        warnings = texts;
+        return this;
+    }
+
+    public DeclaredStrategy expires(ToLongFunction<ObjectNode> seconds) {
+        timeToLive = seconds;
+        return this;
+    }
+
+    @Override
+    public void applyDefaults(ObjectNode object) {
+        defaults.accept(object);
+    }
+
+    @Override
+    public void dropDisabledFields(ObjectNode object) {
+        disabled.accept(object);
+    }
+
+    @Override
+    public void prepareForCreate(ObjectNode object) {
+        if (status) {
+            object.remove("status");
+        }
+        creation.accept(object);
+    }
+
+    @Override
+    public void prepareForUpdate(Target target, ObjectNode object, ObjectNode old) {
+        switch (target) {
+            case MAIN -> {
+                if (status) {
+                    Defaults.keep(object, old, "status");
+                }
+                update.accept(object, old);
+            }
+            case STATUS -> {
+                keepAllButStatus(object, old);
+                if (statusKeepsMetadata) {
+                    Defaults.keepMetadata(object, old);
+                }
+                statusUpdate.accept(object, old);
+            }
+        }
+    }
+
+    private static void keepAllButStatus(ObjectNode object, ObjectNode old) {
+        for (String field : List.copyOf(object.propertyNames())) {
+            if (!isOwnOfEveryObject(field)) {
+                object.remove(field);
+            }
+        }
+        for (String field : old.propertyNames()) {
+            if (!isOwnOfEveryObject(field)) {
+                object.set(field, old.path(field));
+            }
+        }
+    }
+
+    private static boolean isOwnOfEveryObject(String field) {
+        return switch (field) {
+            case "apiVersion", "kind", "metadata", "status" -> true;
+            default -> false;
+        };
+    }
+
+    @Override
+    public List<FieldError> validateCreate(ObjectNode object) {
+        List<FieldError> errors = new ArrayList<>();
+        Check check = Check.of(object, errors);
+        rules.accept(check);
+        createRules.accept(check);
+        return errors;
+    }
+
+    @Override
+    public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
+        List<FieldError> errors = new ArrayList<>();
+        if (target == Target.MAIN) {
+            Check check = Check.of(object, errors);
+            rules.accept(check);
+            updateRules.accept(check, old);
+        } else {
+            statusRules.accept(Check.of(object, errors), old);
+        }
+        return errors;
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return warnings.of(object, old);
+    }
+
+    @Override
+    public NameRule nameRule() {
+        return nameRule;
+    }
+
+    @Override
+    public Set<String> resetFields(Target target) {
+        return target == Target.STATUS && statusKeepsMetadata
+                ? Set.of("spec", "metadata")
+                : Strategy.super.resetFields(target);
+    }
+
+    @Override
+    public boolean tracksGeneration() {
+        return generation;
+    }
+
+    @Override
+    public boolean allowsCreateOnUpdate() {
+        return createsOnUpdate;
+    }
+
+    @Override
+    public boolean allowsUnconditionalUpdate() {
+        return unconditionalUpdates;
+    }
+
+    @Override
+    public Map<String, List<String>> selectableFields() {
+        return selectable;
+    }
+
+    @Override
+    public List<String> renewedTime() {
+        return renewed;
+    }
+
+    @Override
+    public boolean hasHeartbeats() {
+        return heartbeats;
+    }
+
+    @Override
+    public boolean selectableByNamespace() {
+        return byNamespace;
+    }
+
+    @Override
+    public long timeToLiveSeconds(ObjectNode object) {
+        return timeToLive.applyAsLong(object);
+    }
+}

@@ -1,0 +1,51 @@
+package io.myriad.apiserver.kind.validation;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+
+/** Warnings for IPv6 addresses and ranges that are valid, but not written as tools write them. */
+public final class AddressWarnings {
+    private AddressWarnings() {}
+
+    public static List<String> ofAddress(String at, String text) {
+        InetAddress address = Addresses.isV6(text) ? Addresses.parse(text) : null;
+        return address == null ? List.of() : compare(at + ": IPv6 address ", text, Addresses.canonical(address));
+    }
+
+    public static List<String> ofRange(String at, String text) {
+        Addresses.Range range = Addresses.isV6(text) ? Addresses.parseRange(text) : null;
+        return range == null
+                ? List.of()
+                : compare(at + ": IPv6 CIDR value ", text,
+                        Addresses.canonical(range.base()) + "/" + range.prefixLength());
+    }
+
+    private static List<String> compare(String start, String text, String canonical) {
+        return text.equals(canonical)
+                ? List.of()
+                : List.of(start + "\"" + text + "\" should be in RFC 5952 canonical format (\"" + canonical + "\")");
+    }
+
+    /** Of a list of addresses, or of objects that have one in {@code ip}. */
+    public static List<String> ofAddresses(String at, JsonNode addresses) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < addresses.size(); i++) {
+            JsonNode address = addresses.get(i);
+            texts.addAll(address.isObject()
+                    ? ofAddress(at + "[" + i + "].ip", address.path("ip").stringValue(""))
+                    : ofAddress(at + "[" + i + "]", address.stringValue("")));
+        }
+        return texts;
+    }
+
+    public static List<String> ofRanges(String at, JsonNode ranges) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < ranges.size(); i++) {
+            texts.addAll(ofRange(at + "[" + i + "]", ranges.get(i).stringValue("")));
+        }
+        return texts;
+    }
+}

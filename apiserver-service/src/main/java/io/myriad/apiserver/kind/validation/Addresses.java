@@ -1,0 +1,155 @@
+package io.myriad.apiserver.kind.validation;
+
+import java.math.BigInteger;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import com.google.common.net.InetAddresses;
+import org.jspecify.annotations.Nullable;
+
+/** Validates IP addresses and CIDRs, without DNS lookups. */
+public final class Addresses {
+    private static final Pattern V4 = Pattern
+            .compile("(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
+    private static final Pattern V6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+    private static final String NOT_IP = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
+    private static final String NOT_CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
+
+    /** A range: its first address and how many leading bits all its addresses share. */
+    public record Range(InetAddress base, int prefixLength) {
+        public boolean contains(Range other) {
+            int bits = base.getAddress().length * 8;
+            if (other.base.getAddress().length * 8 != bits || other.prefixLength < prefixLength) {
+                return false;
+            }
+            BigInteger difference = new BigInteger(1, base.getAddress())
+                    .xor(new BigInteger(1, other.base.getAddress()));
+            return difference.shiftRight(bits - prefixLength).signum() == 0;
+        }
+
+        /** Whether nothing is set beyond the prefix: a subnet, not an interface's address in one. */
+        boolean isSubnet() {
+            int bits = base.getAddress().length * 8;
+            BigInteger host = BigInteger.ONE.shiftLeft(bits - prefixLength).subtract(BigInteger.ONE);
+            return new BigInteger(1, base.getAddress()).and(host).signum() == 0;
+        }
+    }
+
+    private Addresses() {}
+
+    /** The address, or null when the text is none. */
+    public static @Nullable InetAddress parse(String text) {
+        if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
+            return null;
+        }
+        try {
+            return InetAddress.getByName(text);
+        } catch (UnknownHostException notAnAddress) {
+            return null;
+        }
+    }
+
+    /** The one form that tools write: of IPv6, the lower-case, shortest one. */
+    public static String canonical(InetAddress address) {
+        return InetAddresses.toAddrString(address);
+    }
+
+    public static boolean isV6(String text) {
+        return text.indexOf(':') >= 0;
+    }
+
+    /** {@code IPv4} or {@code IPv6}, for a valid address. */
+    public static String family(String text) {
+        return isV6(text) ? "IPv6" : "IPv4";
+    }
+
+    /** The range, or null when the text is none. */
+    public static @Nullable Range parseRange(String text) {
+        int slash = text.indexOf('/');
+        InetAddress base = slash < 0 ? null : parse(text.substring(0, slash));
+        if (base == null || !text.substring(slash + 1).matches("0|[1-9]\\d{0,2}")) {
+            return null;
+        }
+        int length = Integer.parseInt(text.substring(slash + 1));
+        return length > base.getAddress().length * 8 ? null : new Range(base, length);
+    }
+
+    /** An address, when there is any text. */
+    public static Check ip(Check check) {
+        return check.named(Addresses::problems);
+    }
+
+    /** Why a text is no address; nothing for one. */
+    public static List<String> problems(String text) {
+        return parse(text) == null ? List.of(NOT_IP) : List.of();
+    }
+
+    /** As {@link #problems}, for a field whose IP family matters. */
+    public static List<String> unmappedProblems(String text) {
+        return isV6(text) && parse(text) instanceof Inet4Address
+                ? List.of("must not be an IPv4-mapped IPv6 address")
+                : problems(text);
+    }
+
+    /** A range, when there is any text. */
+    public static Check cidr(Check check) {
+        return check.named(Addresses::rangeProblems);
+    }
+
+    /** Why a text is no range; nothing for one. */
+    public static List<String> rangeProblems(String text) {
+        return parseRange(text) == null ? List.of(NOT_CIDR) : List.of();
+    }
+
+    /** Why a text is no subnet; nothing for one. */
+    public static List<String> subnetProblems(String text) {
+        Range range = parseRange(text);
+        return range == null
+                ? List.of(NOT_CIDR)
+                : range.isSubnet() ? List.of() : List.of("must not have bits set beyond the prefix length");
+    }
+
+    /** Why a text is no subnet in the one form that tools write; nothing for one. */
+    public static List<String> canonicalSubnetProblems(String text) {
+        List<String> problems = subnetProblems(text);
+        return problems.isEmpty() ? interfaceProblems(text) : problems;
+    }
+
+    /** Why a text is no address of an interface, which comes with its range's length; nothing for one. */
+    public static List<String> interfaceProblems(String text) {
+        Range range = parseRange(text);
+        if (range == null) {
+            return List.of("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
+        }
+        String canonical = canonical(range.base()) + "/" + range.prefixLength();
+        return text.equals(canonical) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
+    }
+
+    /** An address that can be reached from elsewhere: not unspecified, loopback, link-local or multicast. */
+    public static void endpoint(Check check) {
+        InetAddress address = parse(check.text());
+        if (address == null) {
+            check.invalid(NOT_IP);
+            return;
+        }
+        if (address.isAnyLocalAddress()) {
+            check.invalid("may not be unspecified (0.0.0.0 or ::)");
+        } else if (address.isLoopbackAddress()) {
+            check.invalid("may not be in the loopback range (127.0.0.0/8, ::1/128)");
+        } else if (address.isLinkLocalAddress()) {
+            check.invalid("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
+        } else if (address.isMulticastAddress() && isLinkLocalMulticast(address)) {
+            check.invalid("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
+        }
+    }
+
+    private static boolean isLinkLocalMulticast(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return bytes.length == 4
+                ? (bytes[0] & 0xff) == 224 && bytes[1] == 0 && bytes[2] == 0
+                : (bytes[0] & 0xff) == 0xff && (bytes[1] & 0x0f) == 2;
+    }
+}

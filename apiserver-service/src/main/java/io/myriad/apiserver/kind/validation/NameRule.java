@@ -1,0 +1,13 @@
+package io.myriad.apiserver.kind.validation;
+
+/** The naming rules of a kind; their error messages are in {@code io.myriad.api.value.Names}. */
+public enum NameRule {
+    /** RFC 1123 subdomain, up to 253 characters. */
+    SUBDOMAIN,
+    /** The same, where the beginning of a name that is generated can be any path segment. */
+    FINAL_SUBDOMAIN,
+    /** RFC 1123 label, up to 63 characters. */
+    LABEL,
+    /** Anything that can be a path segment (RBAC names). */
+    PATH_SEGMENT
+}
