@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.audit.AuditOptions;
-import io.myriad.apiserver.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
 import io.myriad.management.ServiceOptions;
 

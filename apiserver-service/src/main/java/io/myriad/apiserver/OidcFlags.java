@@ -2,7 +2,7 @@ package io.myriad.apiserver;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.flags.Flags;
 
 /** The flags that describe one issuer of tokens. */

@@ -33,7 +33,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.isolation.Isolated;
-import io.myriad.apiserver.storage.LocalInformer;
+import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.metrics.GaugeFamily;

@@ -30,7 +30,7 @@ import io.myriad.apiserver.cache.Storages;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.LocalInformer;
+import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.table.Columns;
 import io.myriad.cel.CelEngine;
 

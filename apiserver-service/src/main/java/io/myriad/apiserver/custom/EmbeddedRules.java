@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.value.Names;
-import io.myriad.apiserver.registry.MetadataRules;
+import io.myriad.apiserver.registry.ObjectMetaValidation;
 
 /** Validates embedded resources in custom resources: their {@code apiVersion}, {@code kind} and metadata. */
 final class EmbeddedRules {
@@ -71,7 +71,7 @@ final class EmbeddedRules {
                     "may have mixed case, but should otherwise match: " + String.join(",", problems)));
         }
         if (object.path("metadata").isObject()) {
-            MetadataRules.checkEmbedded(object).forEach(error -> errors
+            ObjectMetaValidation.checkEmbedded(object).forEach(error -> errors
                     .add(new FieldError(error.type(), prefix + error.field(), error.detail())));
         }
         return errors;

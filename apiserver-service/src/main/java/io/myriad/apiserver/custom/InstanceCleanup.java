@@ -28,7 +28,7 @@ import io.myriad.apiserver.registry.RegistryWriter;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.LocalInformer;
+import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.Selection;
 

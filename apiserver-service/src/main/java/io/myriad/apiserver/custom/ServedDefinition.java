@@ -18,7 +18,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.custom.CustomSchema;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.schema.Resource;
-import io.myriad.apiserver.registry.Conversion;
+import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.registry.ObjectForm;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteHooks;

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.custom.CustomSchema;
-import io.myriad.apiserver.registry.Conversion;
+import io.myriad.apiserver.registry.conversion.Conversion;
 
 /**
  * Converts custom resources between versions by webhook. Objects keep the version in which they were stored until

@@ -116,7 +116,7 @@ final class Creator {
         try {
             List<FieldError> errors = new ArrayList<>(resource.hooks().check(object, null, request));
             errors.addAll(resource.strategy().validateCreate(object));
-            Writes.requireValid(resource, object, MetadataRules.of(resource).checkNew(object), errors);
+            Writes.requireValid(resource, object, ObjectMetaValidation.of(resource).checkNew(object), errors);
             resource.strategy().warnings(object, null).forEach(request.warnings());
             writes.admission().validate(writes.attributes(AdmissionPlugin.Operation.CREATE, resource, request,
                     metadata.name(), object, null));

@@ -219,7 +219,7 @@ public final class Updater {
             if (scope.target() == Strategy.Target.STATUS) {
                 errors.addAll(resource.hooks().check(object, old, request));
             }
-            Writes.requireValid(resource, object, MetadataRules.of(resource).checkChanged(object, old), errors);
+            Writes.requireValid(resource, object, ObjectMetaValidation.of(resource).checkChanged(object, old), errors);
         };
         WriteHooks.Outcome outcome = scope.target() == Strategy.Target.MAIN && request.subresource().isEmpty()
                 ? runHooks(resource, object, old, request, validation)

@@ -109,7 +109,7 @@ public final class Writes {
     }
 
     private static void removeDuplicateOwners(ObjectNode object, WriteRequest request, String when) {
-        List<String> uids = MetadataRules.removeDuplicateOwners(object);
+        List<String> uids = ObjectMetaValidation.removeDuplicateOwners(object);
         if (!uids.isEmpty()) {
             request.warnings().accept(
                     ".metadata.ownerReferences contains duplicate entries" + when

@@ -43,7 +43,7 @@ import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.BuiltinCatalog;
 import io.myriad.apiserver.registry.CatalogLookup;
-import io.myriad.apiserver.registry.DeviceAccessHooks;
+import io.myriad.apiserver.registry.hooks.DeviceAccessHooks;
 import io.myriad.apiserver.registry.FieldValidation;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Registry;

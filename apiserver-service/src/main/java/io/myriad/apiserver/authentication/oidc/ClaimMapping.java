@@ -1,0 +1,67 @@
+package io.myriad.apiserver.authentication.oidc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.cel.common.values.NullValue;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.cel.AdmissionExpression;
+import io.myriad.cel.ClaimValues;
+
+/**
+ * Maps a claim with an optional prefix, or a CEL expression, to an attribute of the user.
+ *
+ * @param claim the claim's name; empty with an expression
+ * @param prefix before each value of the claim
+ * @param expression over {@code claims}, or null
+ */
+record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression expression) {
+    /** Maps nothing. */
+    static final ClaimMapping NONE = new ClaimMapping("", "", null);
+
+    /** A single string. A claim has to be present. */
+    String value(JsonNode claims) throws InvalidTokenException {
+        if (expression == null) {
+            return claim.isEmpty() ? "" : prefix + Claims.required(claims, claim);
+        }
+        return text(evaluate(expression, "claims", ClaimValues.of(claims)));
+    }
+
+    /** A string or a list of strings; none for a missing claim. Empty strings of an expression are left out. */
+    List<String> values(JsonNode claims) throws InvalidTokenException {
+        if (expression == null) {
+            return claim.isEmpty()
+                    ? List.of()
+                    : Claims.texts(claims.path(claim), claim).stream().map(value -> prefix + value).toList();
+        }
+        Object result = evaluate(expression, "claims", ClaimValues.of(claims));
+        List<String> values = new ArrayList<>();
+        if (!(result instanceof NullValue) && !(result instanceof com.google.protobuf.NullValue)) {
+            for (Object one : result instanceof List<?> list ? list : List.of(result)) {
+                values.add(text(one));
+            }
+        }
+        values.removeIf(String::isEmpty);
+        return values;
+    }
+
+    private static String text(Object result) throws InvalidTokenException {
+        if (result instanceof String text) {
+            return text;
+        }
+        throw new InvalidTokenException("an expression returned a value that is not a string");
+    }
+
+    /** Evaluates an expression over one variable. */
+    static Object evaluate(AdmissionExpression expression, String variable, Object value)
+            throws InvalidTokenException {
+        try {
+            return expression.evaluate(Map.of(variable, value));
+        } catch (IllegalStateException failure) {
+            throw new InvalidTokenException("failed to evaluate an expression: " + failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.myriad.apiserver.authentication.oidc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.require;
+
+/** Reads the values of claims as Go's JSON decoder does: no type is converted, and null is the zero value. */
+final class Claims {
+    /** Later times overflow in Go, and count as the distant past. */
+    private static final double MAX_SECONDS = 9.223371974e18;
+
+    private Claims() {}
+
+    /** A registered claim. Go matches its name in any case, and the last match counts. */
+    static JsonNode registered(JsonNode claims, String name) {
+        JsonNode found = MissingNode.getInstance();
+        for (Map.Entry<String, JsonNode> claim : claims.properties()) {
+            if (claim.getKey().equalsIgnoreCase(name)) {
+                found = claim.getValue();
+            }
+        }
+        return found;
+    }
+
+    static boolean isAbsent(JsonNode value) {
+        return value.isMissingNode() || value.isNull();
+    }
+
+    /** A string; empty when absent. */
+    static String text(JsonNode value, String name) throws InvalidTokenException {
+        require(isAbsent(value) || value.isString(), "claim " + name + " is not a string");
+        return value.stringValue("");
+    }
+
+    /** A claim that has to be present, as a string. */
+    static String required(JsonNode claims, String name) throws InvalidTokenException {
+        require(claims.has(name), "claim " + name + " is not present");
+        return text(claims.path(name), name);
+    }
+
+    /** A string or a list of strings; none when absent. */
+    static List<String> texts(JsonNode value, String name) throws InvalidTokenException {
+        List<String> texts = new ArrayList<>();
+        for (JsonNode one : value.isArray() || isAbsent(value) ? value : List.of(value)) {
+            texts.add(text(one, name));
+        }
+        return texts;
+    }
+
+    /** An object; without fields when absent. */
+    static JsonNode object(JsonNode value, String name) throws InvalidTokenException {
+        require(isAbsent(value) || value.isObject(), "claim " + name + " is not an object");
+        return value;
+    }
+
+    /** A time in seconds since 1970, which may be in quotes. */
+    static long seconds(JsonNode value, String name) throws InvalidTokenException {
+        String number = value.isNumber() ? value.asString() : value.stringValue("");
+        require(number.matches("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][-+]?[0-9]++)?"),
+                "claim " + name + " is not a number");
+        double seconds = Double.parseDouble(number);
+        require(Double.isFinite(seconds), "claim " + name + " is out of range");
+        return seconds > MAX_SECONDS ? Long.MIN_VALUE : (long) seconds;
+    }
+}

@@ -1,0 +1,21 @@
+package io.myriad.apiserver.registry.hooks;
+
+import io.myriad.apiserver.registry.Metadata;
+import io.myriad.apiserver.registry.WriteHooks;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Keeps a deleted namespace until its {@code spec.finalizers} are removed. */
+public final class NamespaceHooks implements WriteHooks {
+    @Override
+    public boolean mayVanish(ObjectNode namespace) {
+        return namespace.path("spec").path("finalizers").isEmpty();
+    }
+
+    @Override
+    public void adjustMarked(ObjectNode namespace) {
+        if (!mayVanish(namespace)) {
+            Metadata.of(namespace).node().remove("deletionGracePeriodSeconds");
+        }
+        namespace.withObjectProperty("status").put("phase", "Terminating");
+    }
+}
