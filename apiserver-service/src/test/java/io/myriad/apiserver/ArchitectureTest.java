@@ -28,4 +28,18 @@ class ArchitectureTest {
                     "io.myriad.apiserver.aggregation..")
             .should().dependOnClassesThat()
             .resideInAPackage("io.netty.handler.codec.http..");
+
+    @ArchTest
+    static final ArchRule TRANSPORT_DOES_NOT_DEPEND_ON_HANDLERS = noClasses().that()
+            .resideInAPackage("..http.transport").should().dependOnClassesThat()
+            .resideInAnyPackage("..http.filter", "..http.endpoint", "..http.watch", "..http.proxy");
+
+    @ArchTest
+    static final ArchRule REGISTRY_DOES_NOT_DEPEND_ON_SUBRESOURCES_OR_HOOKS = noClasses().that()
+            .resideInAPackage("io.myriad.apiserver.registry").should().dependOnClassesThat()
+            .resideInAnyPackage("..registry.subresource", "..registry.hooks");
+
+    @ArchTest
+    static final ArchRule KINDS_FOLLOW_THE_NAMING_SCHEME = noClasses().that()
+            .resideInAPackage("io.myriad.apiserver.kind..").should().haveNameMatching("[^$]*(Kinds?|Rules)");
 }

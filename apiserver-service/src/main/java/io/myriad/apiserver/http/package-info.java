@@ -1,6 +1,7 @@
 /**
- * The HTTP server: connections, request filters, routing, content negotiation, and responses. {@link
- * io.myriad.apiserver.http.filter.ApiFrontend} is the filter chain that every request passes.
+ * The HTTP server. {@link io.myriad.apiserver.http.ApiServer} assembles it from the subpackages. A request passes
+ * {@code transport}, {@code filter} and {@code endpoint}; the response is written by {@code encoding}, {@code watch}
+ * or {@code proxy}. {@code call} and {@code stream} are the types that they share.
  */
 @NullMarked
 package io.myriad.apiserver.http;

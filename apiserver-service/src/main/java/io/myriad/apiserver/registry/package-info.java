@@ -1,6 +1,6 @@
 /**
- * The generic registry: create, get, list, watch, update, patch, delete and the common subresources, for every
- * resource. Strategies supply what is specific to a kind.
+ * The generic registry: create, get, list, watch, update, patch and delete, for every stored resource. What is
+ * specific to a kind is in the subpackages and in {@code io.myriad.apiserver.kind}.
  */
 @NullMarked
 package io.myriad.apiserver.registry;
