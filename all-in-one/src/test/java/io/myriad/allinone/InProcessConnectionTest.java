@@ -18,8 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.http.HttpReceiver;
 import io.myriad.control.http.HttpRequest;

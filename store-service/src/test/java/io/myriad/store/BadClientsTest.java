@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.grpc.FrameClient;
-import io.myriad.store.server.options.ClientLimits;
 import io.myriad.store.server.endpoint.GrpcEndpoint;
 import io.myriad.store.server.member.StoreMetrics;
+import io.myriad.store.server.options.ClientLimits;
 import io.myriad.testing.Await;
 
 import static io.myriad.store.grpc.FrameClient.GO_AWAY;

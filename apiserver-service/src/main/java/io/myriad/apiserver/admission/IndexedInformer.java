@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.informer.LocalInformer;
+import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /**

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.informer.LocalInformer;
+import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /** Role-based access control, with informers for roles and bindings. */

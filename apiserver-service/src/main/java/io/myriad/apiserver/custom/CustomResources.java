@@ -27,10 +27,10 @@ import io.myriad.api.schema.Resource;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.table.Columns;
 import io.myriad.cel.CelEngine;
 

@@ -20,6 +20,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.FieldValidation;
@@ -28,7 +29,6 @@ import io.myriad.apiserver.registry.RegistryWriter;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.Selection;
 

@@ -23,8 +23,8 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
-import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.informer.LocalInformer;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 

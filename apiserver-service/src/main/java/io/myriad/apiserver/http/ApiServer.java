@@ -1,8 +1,29 @@
 package io.myriad.apiserver.http;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.internal.PlatformDependent;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.aggregation.ExtensionReader;
@@ -69,27 +90,6 @@ import io.myriad.apiserver.table.PrinterColumns;
 import io.myriad.certificates.HttpTls;
 import io.myriad.metrics.BuildInfo;
 import io.myriad.metrics.HeapShare;
-import io.netty.handler.ssl.SslContext;
-import io.netty.util.internal.PlatformDependent;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The HTTP server as a whole: assembles its components, listens, and shuts down gracefully. */
 public final class ApiServer implements AutoCloseable {

@@ -1,12 +1,5 @@
 package io.myriad.apiserver.informer;
 
-import io.myriad.api.selector.FieldSelector;
-import io.myriad.api.selector.LabelSelector;
-import io.myriad.apiserver.isolation.Isolated;
-import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.ObjectStorage;
-import io.myriad.apiserver.storage.Selection;
-import io.myriad.apiserver.storage.WatchCursor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,11 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.api.selector.FieldSelector;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.apiserver.storage.Selection;
+import io.myriad.apiserver.storage.WatchCursor;
 
 /**
  * An informer inside the API server: lists and watches a resource and passes every change to a handler, in order for

@@ -1,5 +1,11 @@
 package io.myriad.apiserver.kind;
 
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.apiserver.kind.admissionregistration.AdmissionPolicyStrategies;
 import io.myriad.apiserver.kind.admissionregistration.WebhookStrategies;
@@ -36,12 +42,6 @@ import io.myriad.apiserver.kind.storage.StorageStrategies;
 import io.myriad.apiserver.kind.storagemigration.StorageVersionMigrationStrategy;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 
 /**
  * Maps each group and kind to its strategy, which all versions of the kind share. Kinds without an entry use the

@@ -1,13 +1,5 @@
 package io.myriad.apiserver.registry;
 
-import io.myriad.api.GroupVersionKind;
-import io.myriad.api.GroupVersionResource;
-import io.myriad.api.schema.ObjectType;
-import io.myriad.api.schema.Resource;
-import io.myriad.api.schema.Schema;
-import io.myriad.apiserver.kind.strategy.Strategy;
-import io.myriad.apiserver.registry.conversion.Conversion;
-import io.myriad.apiserver.registry.conversion.Conversions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +9,14 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Resource;
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.registry.conversion.Conversion;
+import io.myriad.apiserver.registry.conversion.Conversions;
 
 /** Creates the catalog of built-in resources: stable versions, adjusted by {@code --runtime-config}. */
 public final class BuiltinCatalog {

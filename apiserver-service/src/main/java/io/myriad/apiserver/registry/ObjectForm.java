@@ -1,5 +1,10 @@
 package io.myriad.apiserver.registry;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
@@ -9,11 +14,6 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
 
 /**
  * The stored form of a resource's objects, and the conversion between stored bytes and the served version. Immutable

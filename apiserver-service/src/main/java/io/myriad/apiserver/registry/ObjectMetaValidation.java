@@ -54,7 +54,8 @@ public final class ObjectMetaValidation {
     /** What is wrong with the metadata of an API object inside another one; it needs no name. */
     public static List<FieldError> checkEmbedded(ObjectNode object) {
         Metadata metadata = Metadata.of(object);
-        ObjectMetaValidation rules = new ObjectMetaValidation(NameRule.PATH_SEGMENT, !metadata.namespace().isEmpty(), false);
+        ObjectMetaValidation rules = new ObjectMetaValidation(NameRule.PATH_SEGMENT, !metadata.namespace().isEmpty(),
+                false);
         List<FieldError> errors = new ArrayList<>();
         rules.checkGenerateName(metadata, errors);
         if (!metadata.name().isEmpty()) {

@@ -43,7 +43,8 @@ public final class Patcher {
      * @return the change to make
      * @throws StatusException 400 when it is malformed
      */
-    public Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force, WriteRequest request) {
+    public Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force,
+            WriteRequest request) {
         return switch (type) {
             case JSON -> jsonPatch(patch, resource, request);
             case MERGE -> mergePatch(patch, resource, request);

@@ -1,5 +1,15 @@
 package io.myriad.apiserver.registry;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
@@ -11,16 +21,6 @@ import io.myriad.api.schema.Resource;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.storage.ObjectStorage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * A stored resource in one of its served versions.

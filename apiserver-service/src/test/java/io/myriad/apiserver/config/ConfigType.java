@@ -7,9 +7,9 @@ import java.util.Locale;
 
 import io.myriad.apiserver.admission.plugin.AdmissionSettings;
 import io.myriad.apiserver.audit.AuditPolicy;
+import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.encryption.EncryptionConfiguration;
 import io.myriad.apiserver.encryption.KmsPlugins;
-import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 
 /** The types of the API server's configuration files. */
 enum ConfigType {

@@ -1,12 +1,5 @@
 package io.myriad.apiserver.informer;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
-import io.myriad.api.schema.Schema;
-import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.JsonIndexer;
-import io.myriad.apiserver.storage.ObjectStorage;
-import io.myriad.apiserver.storage.testing.InMemoryStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +7,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.JsonIndexer;
+import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.apiserver.storage.testing.InMemoryStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -208,9 +208,7 @@ final class Kubelet {
      * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
      * pods as not ready.
      */
-    boolean isReported() {
-        return !isWrong() && !reporting;
-    }
+    boolean isReported() { return !isWrong() && !reporting; }
 
     // ---- lease
 

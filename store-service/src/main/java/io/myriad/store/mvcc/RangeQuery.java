@@ -65,9 +65,7 @@ public record RangeQuery(KeyRange keys, long revision, long limit, Order order, 
      * Whether the limit applies in key order. If not, the whole range must be read and sorted before the limit is
      * applied.
      */
-    public boolean isKeyOrder() {
-        return order == Order.NONE || target == Target.KEY && order == Order.ASCEND;
-    }
+    public boolean isKeyOrder() { return order == Order.NONE || target == Target.KEY && order == Order.ASCEND; }
 
     /** Whether the keys must be sorted after they were read in key order. The default order is ascending. */
     boolean isSorted() {

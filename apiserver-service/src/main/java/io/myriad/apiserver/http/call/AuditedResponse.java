@@ -1,16 +1,16 @@
 package io.myriad.apiserver.http.call;
 
-import io.myriad.api.codec.ByteArraySink;
-import io.myriad.apiserver.audit.AuditRecord;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.EventLoop;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.apiserver.audit.AuditRecord;
+import io.myriad.apiserver.http.stream.ResponseStream;
 
 /** Records the response to an audited request. */
 public final class AuditedResponse {

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.http.call;
 
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.http.stream.ClientInput;
 import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.OutputStream;
-import java.net.SocketAddress;
-import java.security.cert.X509Certificate;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * A request with its complete body, and its response, which is sent once, with {@link #respond} or {@link #stream}.
@@ -87,8 +87,7 @@ public final class HttpCall {
     }
 
     /** The body of a request to a {@code proxy} subresource, which arrives while it is forwarded; otherwise null. */
-    public @Nullable
-    ClientInput upload() {
+    public @Nullable ClientInput upload() {
         return upload;
     }
 
@@ -140,8 +139,7 @@ public final class HttpCall {
     }
 
     /** What is recorded of the call, or null. */
-    public @Nullable
-    AuditedResponse audit() {
+    public @Nullable AuditedResponse audit() {
         return audit;
     }
 

@@ -1,13 +1,5 @@
 package io.myriad.apiserver.http.call;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
-import io.myriad.api.StatusReason;
-import io.myriad.apiserver.http.stream.NettyStream;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -22,9 +14,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
 
 /**
  * The opening of a WebSocket (RFC 6455, section 4.2) as upstream's server answers it: an origin has to be named and may be

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.http.encoding;
 
-import io.myriad.apiserver.http.stream.ChunkedBody;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
+import io.myriad.apiserver.http.stream.ChunkedBody;
 
 /**
  * Blocks of a long answer, which are made a few ahead of what is written, and come in order. All answers share one thread

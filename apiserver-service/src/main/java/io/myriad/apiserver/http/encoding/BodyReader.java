@@ -1,5 +1,13 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -17,14 +25,6 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.registry.FieldValidation;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Decodes the object in a request body, in any supported format, and checks that its kind matches the path. */
 public final class BodyReader {
@@ -41,7 +41,8 @@ public final class BodyReader {
      * @return the tree, with {@code apiVersion} and {@code kind}
      * @throws StatusException 415 for another format, 400 for what cannot be read
      */
-    public static ObjectNode read(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type, WriteRequest request) {
+    public static ObjectNode read(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type,
+            WriteRequest request) {
         return recorded(call, parsed(call, kind, type, request), object -> {});
     }
 

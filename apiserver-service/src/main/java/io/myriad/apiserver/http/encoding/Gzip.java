@@ -1,13 +1,13 @@
 package io.myriad.apiserver.http.encoding;
 
-import io.myriad.api.codec.ByteArraySink;
-import io.myriad.api.codec.ByteSink;
-import io.myriad.apiserver.http.call.HttpCall;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
+import io.myriad.apiserver.http.call.HttpCall;
 
 /**
  * Compression of large answers, at the cheapest level, for clients that ask for it. Several threads compress a long one:

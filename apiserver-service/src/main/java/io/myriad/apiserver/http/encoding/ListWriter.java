@@ -1,5 +1,11 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.util.Iterator;
+import java.util.List;
+
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
@@ -16,12 +22,6 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
-import java.util.Iterator;
-import java.util.List;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Writes lists. A protobuf list is assembled from the stored objects after adding up its length; a JSON list or

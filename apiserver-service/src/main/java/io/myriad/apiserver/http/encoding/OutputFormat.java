@@ -1,18 +1,18 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.MediaType;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * The negotiated format of a response.

@@ -1,5 +1,11 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -17,12 +23,6 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.table.Columns;
 import io.myriad.apiserver.table.PrinterColumns;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Writes the result of an operation in the negotiated format. */
 public final class ResultWriter {

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.codec.ByteSink;
 import io.myriad.apiserver.http.stream.BodyChunk;
 import io.myriad.apiserver.http.stream.ChunkSink;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.http.stream.FramedChunk;
 import io.myriad.apiserver.storage.CachedObject;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Queue;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** Writes the items of a protobuf list as they are stored. Several threads copy them into the chunks that are sent. */
 final class StoredItems {

@@ -1,5 +1,12 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -9,13 +16,6 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
-import java.util.List;
-import java.util.function.BooleanSupplier;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves the old list of the control plane's components; of those only the store can be asked from here. */
 public final class ComponentStatuses {

@@ -1,11 +1,11 @@
 package io.myriad.apiserver.http.endpoint;
 
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.encoding.WholeBody;
-import io.myriad.flags.DebugPages;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.flags.DebugPages;
 
 /** Serves {@link DebugPages}. */
 final class DebugPaths implements NonResourcePaths.PathHandler {

@@ -1,5 +1,12 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -20,13 +27,6 @@ import io.myriad.apiserver.http.proxy.ProxiedResponse;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
-import java.io.IOException;
-import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves what other servers serve, by passing requests on to them. */
 public final class ExtensionEndpoint {

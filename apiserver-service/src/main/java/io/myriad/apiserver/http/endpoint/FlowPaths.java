@@ -1,11 +1,11 @@
 package io.myriad.apiserver.http.endpoint;
 
-import io.myriad.apiserver.flowcontrol.FlowControl;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.PlainText;
 import java.time.InstantSource;
 import java.util.List;
 
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.PlainText;
 
 /** Shows which requests wait or are served. These paths are not in the index, as upstream's are not. */
 public final class FlowPaths implements NonResourcePaths.PathHandler {

@@ -1,12 +1,12 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.metrics.HealthMetrics;
-import java.util.Set;
-import java.util.TreeSet;
-
 
 /** Serves the health checks as text, as upstream writes it. */
 final class HealthEndpoint {

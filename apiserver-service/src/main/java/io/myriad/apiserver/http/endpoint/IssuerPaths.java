@@ -1,13 +1,14 @@
 package io.myriad.apiserver.http.endpoint;
 
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.encoding.WholeBody;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.encoding.WholeBody;
 
 /** Serves the discovery document and key set of the service account issuer, with which others verify its tokens. */
 public final class IssuerPaths implements NonResourcePaths.PathHandler {

@@ -1,5 +1,10 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.selector.FieldSelector;
@@ -10,11 +15,6 @@ import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
 import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 import io.myriad.apiserver.storage.ObjectStorage.WatchQuery;
 import io.myriad.apiserver.storage.Selection;
-import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * The parameters of a list or watch, checked by the rules that need no data.

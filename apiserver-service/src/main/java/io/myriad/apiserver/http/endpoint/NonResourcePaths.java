@@ -1,5 +1,16 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.MediaType;
@@ -18,17 +29,6 @@ import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.flags.DebugPages;
 import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves non-resource paths: discovery, version, health, metrics, and the index. */
 public final class NonResourcePaths {
@@ -54,7 +54,8 @@ public final class NonResourcePaths {
         boolean serve(HttpCall call);
     }
 
-    public NonResourcePaths(DiscoveryDocuments discovery, ResourceCatalog catalog, HealthChecks health, ResultWriter results,
+    public NonResourcePaths(DiscoveryDocuments discovery, ResourceCatalog catalog, HealthChecks health,
+            ResultWriter results,
             Schema schema, String serverAddress, ObjectNode version, Supplier<String> metrics,
             List<PathHandler> others, Supplier<Map<String, String>> flags) {
         this.discovery = discovery;

@@ -1,5 +1,15 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.codec.MediaType;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
@@ -10,16 +20,6 @@ import io.myriad.apiserver.http.encoding.WholeBody;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.openapi.CombinedDocument;
 import io.myriad.apiserver.openapi.OpenApi;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves the OpenAPI documents, cacheable by their hash. */
 public final class OpenApiPaths implements NonResourcePaths.PathHandler {

@@ -1,5 +1,13 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -30,14 +38,6 @@ import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.WatchCursor;
-import java.util.List;
-import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves stored resources: translates requests into operations of the registry, and their results into responses. */
 public final class ResourceEndpoint {

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.endpoint;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.schema.Resource;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -11,8 +13,6 @@ import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.review.Reviews;
-import tools.jackson.databind.node.ObjectNode;
-
 
 /**
  * Serves SubjectAccessReview, SelfSubjectReview, TokenReview and their relatives. As in kube-apiserver since v1.37,

@@ -1,5 +1,8 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.List;
+import java.util.Set;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -14,9 +17,6 @@ import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.registry.CustomKind;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
-import java.util.List;
-import java.util.Set;
-
 
 /** Finds the endpoint that serves a request. */
 public final class Router {

@@ -1,5 +1,12 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
@@ -22,27 +29,20 @@ import io.myriad.apiserver.http.proxy.PodStreams;
 import io.myriad.apiserver.http.proxy.ProxyEndpoint;
 import io.myriad.apiserver.registry.CustomKind;
 import io.myriad.apiserver.registry.DeleteOptions;
-import io.myriad.apiserver.registry.subresource.ObjectPart;
-import io.myriad.apiserver.registry.subresource.PartialWrites;
 import io.myriad.apiserver.registry.PatchType;
-import io.myriad.apiserver.registry.subresource.PodBinding;
-import io.myriad.apiserver.registry.subresource.PodEviction;
 import io.myriad.apiserver.registry.Registry;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ScalePaths;
-import io.myriad.apiserver.registry.subresource.ScaleResource;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
+import io.myriad.apiserver.registry.subresource.ObjectPart;
+import io.myriad.apiserver.registry.subresource.PartialWrites;
+import io.myriad.apiserver.registry.subresource.PodBinding;
+import io.myriad.apiserver.registry.subresource.PodEviction;
+import io.myriad.apiserver.registry.subresource.ScaleResource;
 import io.myriad.apiserver.review.TokenRequests;
 import io.myriad.apiserver.storage.CachedObject;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Serves subresources other than {@code status}: scale, binding, eviction, token, log and others. */
 public final class Subresources implements SubresourceEndpoint {

@@ -1,10 +1,11 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.encoding.WholeBody;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** The log verbosity for requests, shown at {@code /debug/flags} and changed by a PUT to {@code /debug/flags/v}. */
 public final class Verbosity implements NonResourcePaths.PathHandler {

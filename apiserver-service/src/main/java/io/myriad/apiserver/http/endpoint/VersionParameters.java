@@ -1,5 +1,10 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -7,11 +12,6 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * What a list or watch says about versions: which one it wants, and where it goes on.

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.function.Supplier;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -11,8 +13,6 @@ import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.review.Reviews;
-import java.util.function.Supplier;
-
 
 /** Serves resources without storage: reviews, bindings at their legacy path, component statuses. */
 public final class VirtualResources implements VirtualEndpoint {

@@ -1,5 +1,15 @@
 package io.myriad.apiserver.http.endpoint;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -13,16 +23,6 @@ import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.FieldValidation;
 import io.myriad.apiserver.registry.WriteRequest;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Reads the parameters of writes from query and headers. */
 final class WriteParameters {

@@ -1,5 +1,16 @@
 package io.myriad.apiserver.http.filter;
 
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -23,17 +34,6 @@ import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.RequestLimits;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.metrics.LogMarkers;
-import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * The filter chain of every request, in the order of kube-apiserver: audit ID, authentication, impersonation, limits,

@@ -1,14 +1,15 @@
 package io.myriad.apiserver.http.filter;
 
-import io.myriad.apiserver.http.call.WebSocketHandshake;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.util.AsciiString;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.apiserver.http.call.WebSocketHandshake;
 
 /**
  * Removes the headers that say who a client is or wants to be: credentials, those of a front proxy, and impersonation.

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.http.filter;
 
-import io.myriad.api.value.Url;
-import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.proxy.HeaderValues;
-import io.myriad.certificates.CertificateSubject;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.proxy.HeaderValues;
+import io.myriad.certificates.CertificateSubject;
 
 /**
  * Authenticates users by the headers of an authenticating proxy ({@code --requestheader-*}), accepted only over

@@ -1,15 +1,15 @@
 package io.myriad.apiserver.http.filter;
 
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.proxy.HeaderValues;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** The {@code Impersonate-*} headers, with which a request asks to act as another user. */
 final class ImpersonationHeaders {

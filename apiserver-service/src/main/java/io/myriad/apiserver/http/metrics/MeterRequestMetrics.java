@@ -1,21 +1,5 @@
 package io.myriad.apiserver.http.metrics;
 
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Meter;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.Timer;
-import io.myriad.api.GroupVersionResource;
-import io.myriad.api.schema.Resource;
-import io.myriad.apiserver.http.call.Deprecations;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.apiserver.registry.CustomKind;
-import io.myriad.apiserver.registry.ResourceCatalog;
-import io.myriad.apiserver.registry.ServedResource;
-import io.myriad.metrics.MetricsText;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,9 +9,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Resource;
+import io.myriad.apiserver.http.call.Deprecations;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.registry.CustomKind;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.metrics.MetricsText;
 
 /** Request metrics with the names and labels of kube-apiserver, so that its dashboards and alerts work unchanged. */
 public final class MeterRequestMetrics implements RequestMetrics {

@@ -1,8 +1,9 @@
 package io.myriad.apiserver.http.metrics;
 
+import java.security.cert.X509Certificate;
+
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
-import java.security.cert.X509Certificate;
 
 /** Counts requests. */
 public interface RequestMetrics {

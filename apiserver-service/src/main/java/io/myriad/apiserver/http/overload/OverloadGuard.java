@@ -37,7 +37,8 @@ public final class OverloadGuard implements AutoCloseable {
      * @param heapPercent see {@link Load}
      * @param closing told each time whether there is too much load for the connections that there are
      */
-    public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops, IntSupplier heapPercent,
+    public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops,
+            IntSupplier heapPercent,
             Consumer<Boolean> closing) {
         timer.scheduleWithFixedDelay(() -> Isolated.run(log, "measure the load", () -> {
             queue.probe();

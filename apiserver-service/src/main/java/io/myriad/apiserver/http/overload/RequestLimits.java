@@ -1,16 +1,16 @@
 package io.myriad.apiserver.http.overload;
 
+import java.time.Duration;
+import java.util.function.ToLongFunction;
+
+import io.netty.handler.codec.http.HttpHeaders;
+
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.time.Duration;
-import java.util.function.ToLongFunction;
-
-
 
 /**
  * Takes seats for requests, as many as they are expected to cost, and rejects those that get none. Watches keep theirs

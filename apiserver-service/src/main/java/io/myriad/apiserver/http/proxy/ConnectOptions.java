@@ -1,16 +1,16 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.util.Set;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 import io.myriad.apiserver.http.call.QueryParameters;
-import java.util.Set;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** What a client wants of a connection into a pod, a service or a node, as the object that admission sees. */
 public final class ConnectOptions {

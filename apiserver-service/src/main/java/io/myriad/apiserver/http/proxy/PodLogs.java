@@ -1,5 +1,11 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -7,12 +13,6 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.http.call.QueryParameters;
-import java.time.DateTimeException;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** Requests for the log of a container: which ones are valid, and what clients are told when a kubelet refuses one. */
 final class PodLogs {

@@ -1,5 +1,16 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -14,17 +25,6 @@ import io.myriad.apiserver.proxy.Kubelets;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 import io.myriad.apiserver.storage.ObjectLookup;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Serves the subresources of pods that their kubelet answers: {@code log}, {@code exec}, {@code attach} and

@@ -1,13 +1,5 @@
 package io.myriad.apiserver.http.proxy;
 
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.stream.ChunkedBody;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.apiserver.proxy.BackendResponse;
-import io.myriad.apiserver.proxy.Exchange;
-import io.myriad.apiserver.proxy.HopByHopHeaders;
-import io.myriad.apiserver.proxy.ProxiedLinks;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +10,15 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
+import io.netty.handler.codec.http.HttpHeaders;
 
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.proxy.BackendResponse;
+import io.myriad.apiserver.proxy.Exchange;
+import io.myriad.apiserver.proxy.HopByHopHeaders;
+import io.myriad.apiserver.proxy.ProxiedLinks;
 
 /** Sends the response of a backend to the client as it arrives. */
 public final class ProxiedResponse {

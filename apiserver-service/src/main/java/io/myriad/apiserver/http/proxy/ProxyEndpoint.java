@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.util.List;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -13,8 +15,6 @@ import io.myriad.apiserver.proxy.ProxiedLinks;
 import io.myriad.apiserver.proxy.ProxyName;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
-import java.util.List;
-
 
 /** Serves the subresource {@code proxy} of nodes, pods and Services. */
 public final class ProxyEndpoint {

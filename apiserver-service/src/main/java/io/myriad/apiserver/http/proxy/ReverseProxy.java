@@ -1,5 +1,16 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.netty.handler.codec.http.HttpHeaders;
+
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.SourceAddresses;
@@ -13,17 +24,6 @@ import io.myriad.apiserver.proxy.HopByHopHeaders;
 import io.myriad.apiserver.proxy.Kubelets;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-
-
 
 /**
  * Forwards calls to kubelets, pods, Services and extension servers, including those that switch protocols. The calls

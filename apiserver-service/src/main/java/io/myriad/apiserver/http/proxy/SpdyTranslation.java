@@ -1,5 +1,13 @@
 package io.myriad.apiserver.http.proxy;
 
+import java.io.IOException;
+import java.util.function.Consumer;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.WebSocketHandshake;
 import io.myriad.apiserver.http.stream.ChunkedBody;
@@ -9,14 +17,6 @@ import io.myriad.apiserver.proxy.BackendResponse;
 import io.myriad.apiserver.proxy.Exchange;
 import io.myriad.apiserver.proxy.Route;
 import io.myriad.apiserver.proxy.SpdyCommand;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.IOException;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Speaks SPDY with a kubelet for a client that uses a WebSocket. Kubelets before v1.36 know neither the version of the

@@ -1,8 +1,10 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.apiserver.http.stream.NettyStream;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.apiserver.http.stream.ResponseWriter;
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -25,12 +27,11 @@ import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.concurrent.Future;
-import java.io.OutputStream;
-import java.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.http.stream.ResponseWriter;
 
 /**
  * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of {@link ResponseWriter}

@@ -1,12 +1,25 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
-import io.myriad.apiserver.http.call.CallHandler;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.overload.BodyBudget;
-import io.myriad.apiserver.http.overload.StandingDelay;
-import io.myriad.metrics.HeapShare;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -34,29 +47,16 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.http.call.CallHandler;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.overload.BodyBudget;
+import io.myriad.apiserver.http.overload.StandingDelay;
+import io.myriad.metrics.HeapShare;
 
 /**
  * The HTTPS server: one listening socket, HTTP/2 and HTTP/1.1 by ALPN, optional client certificates. Event loops read

@@ -1,12 +1,12 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.api.value.Url;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.apiserver.http.call.StatusTree;
-import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.stream.ClientInput;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -27,15 +27,15 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.StatusTree;
+import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.stream.ClientInput;
 
 /**
  * Reads the requests of one channel: an HTTP/1.1 connection with successive requests, or an HTTP/2 stream with a single

@@ -1,14 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.api.codec.ByteArraySink;
-import io.myriad.apiserver.http.stream.NettyStream;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.apiserver.http.stream.ResponseWriter;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.io.OutputStream;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
@@ -17,9 +8,18 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.http.stream.ResponseWriter;
 
 /**
  * The response to an in-process client. Data is buffered until it is flushed, and then delivered by a separate thread, or by

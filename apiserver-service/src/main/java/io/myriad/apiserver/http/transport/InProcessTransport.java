@@ -1,18 +1,18 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.api.value.Url;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.QueryParameters;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+
+import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.value.Url;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.QueryParameters;
 
 /**
  * Sends requests from clients in the same JVM to a listener without a socket. They pass the same handler as all

@@ -1,9 +1,10 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.apiserver.http.overload.BodyBudget;
-import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
+import io.netty.buffer.ByteBuf;
+
+import io.myriad.apiserver.http.overload.BodyBudget;
 
 /**
  * The body of a request while it is being received. Memory grows with the data received, not with the announced

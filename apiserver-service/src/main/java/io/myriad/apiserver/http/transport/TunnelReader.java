@@ -1,6 +1,10 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.apiserver.http.stream.ClientInput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -8,11 +12,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
+import io.myriad.apiserver.http.stream.ClientInput;
 
 /** Forwards what a client sends over an upgraded connection, on a thread of its own. */
 final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {

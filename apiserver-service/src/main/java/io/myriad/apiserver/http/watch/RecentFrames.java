@@ -1,16 +1,16 @@
 package io.myriad.apiserver.http.watch;
 
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+import io.netty.util.concurrent.FastThreadLocal;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
-import io.netty.util.concurrent.FastThreadLocal;
-import java.util.Arrays;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * The frames that an event loop made last. The watches that wait for the same event are served one after the other, so an

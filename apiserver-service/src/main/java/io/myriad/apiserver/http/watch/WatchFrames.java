@@ -1,5 +1,13 @@
 package io.myriad.apiserver.http.watch;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.codec.ByteArraySink;
@@ -17,14 +25,6 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.WatchCursor.Event;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Encodes the events of one watch as lines of JSON or length-prefixed protobuf messages. Confined to one event loop.
@@ -48,7 +48,8 @@ public final class WatchFrames {
     private final long startNanos;
     private boolean columnsSent;
 
-    public WatchFrames(ServedResource resource, OutputFormat format, ResultWriter results, HttpCall call, boolean delimited,
+    public WatchFrames(ServedResource resource, OutputFormat format, ResultWriter results, HttpCall call,
+            boolean delimited,
             WatchMetrics.Counted counted) {
         this.resource = resource;
         this.format = format;

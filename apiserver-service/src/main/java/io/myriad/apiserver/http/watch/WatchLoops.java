@@ -1,18 +1,18 @@
 package io.myriad.apiserver.http.watch;
 
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.metrics.LogMarkers;
-import io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.netty.channel.EventLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.metrics.LogMarkers;
 
 /**
  * Schedules watches on their event loops. Watches with pending events are batched: each loop serves all of them in

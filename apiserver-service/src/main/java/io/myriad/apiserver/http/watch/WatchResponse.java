@@ -1,5 +1,18 @@
 package io.myriad.apiserver.http.watch;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+
+import io.netty.buffer.Unpooled;
+import io.netty.util.concurrent.FastThreadLocal;
+import io.netty.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.flowcontrol.Flow;
@@ -7,19 +20,6 @@ import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.apiserver.storage.WatchCursor.Event;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
-import io.netty.buffer.Unpooled;
-import io.netty.util.concurrent.FastThreadLocal;
-import io.netty.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * Serves one watch: reads events from a cursor on the connection's event loop whenever there are any and the client
@@ -67,7 +67,8 @@ public final class WatchResponse implements WatchLoops.Turn {
      *            do it
      * @param seats given back when the watch waits for the first time
      */
-    public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream, WatchLoops loops,
+    public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream,
+            WatchLoops loops,
             boolean bookmarks, boolean slowEvents, RandomGenerator random, Flow.@Nullable Seats seats,
             Runnable ended) {
         this.slowEvents = slowEvents;

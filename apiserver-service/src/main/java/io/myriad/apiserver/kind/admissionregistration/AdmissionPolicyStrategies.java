@@ -1,5 +1,12 @@
 package io.myriad.apiserver.kind.admissionregistration;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -11,13 +18,6 @@ import io.myriad.apiserver.kind.validation.Expressions;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.cel.ExpressionResult;
 import io.myriad.cel.ExpressionScope;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Admission policies and their bindings. */
 public final class AdmissionPolicyStrategies {

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.kind.admissionregistration;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.Expressions;
 import io.myriad.cel.ExpressionResult;
 import io.myriad.cel.ExpressionScope;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Validates the match rules of webhooks and admission policies. */
 final class MatchValidation {

@@ -1,5 +1,12 @@
 package io.myriad.apiserver.kind.admissionregistration;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -8,13 +15,6 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ClientConfigValidation;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.cel.ExpressionScope;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategies of mutating and validating webhook configurations. */
 public final class WebhookStrategies {

@@ -1,16 +1,16 @@
 package io.myriad.apiserver.kind.apiregistration;
 
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategy of APIServices. */
 public final class ApiServiceStrategy {

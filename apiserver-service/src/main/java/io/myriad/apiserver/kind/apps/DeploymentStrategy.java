@@ -1,5 +1,13 @@
 package io.myriad.apiserver.kind.apps;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
@@ -7,14 +15,6 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Deployments. */
 public final class DeploymentStrategy implements Strategy {

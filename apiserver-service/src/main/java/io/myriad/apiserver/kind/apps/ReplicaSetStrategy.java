@@ -1,5 +1,11 @@
 package io.myriad.apiserver.kind.apps;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
@@ -7,12 +13,6 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Replica sets. */
 public final class ReplicaSetStrategy implements Strategy {
@@ -53,7 +53,8 @@ public final class ReplicaSetStrategy implements Strategy {
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         if (target == Target.STATUS) {
             List<FieldError> errors = new ArrayList<>();
-            PodTemplateValidation.replicas(Check.of(object, errors).at("status"), old.path("status"), "fullyLabeledReplicas",
+            PodTemplateValidation.replicas(Check.of(object, errors).at("status"), old.path("status"),
+                    "fullyLabeledReplicas",
                     "readyReplicas", "availableReplicas");
             return errors;
         }

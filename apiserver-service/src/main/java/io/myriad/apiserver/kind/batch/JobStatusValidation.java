@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.batch;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Timestamps;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.TreeComparison;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Timestamps;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.TreeComparison;
 
 /**
  * Validates updates of a job's status. Most rules only apply to fields that an update changes, so that jobs with an

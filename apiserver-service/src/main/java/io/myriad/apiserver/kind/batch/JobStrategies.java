@@ -1,5 +1,13 @@
 package io.myriad.apiserver.kind.batch;
 
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.CronSchedule;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
@@ -11,14 +19,6 @@ import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategies of Jobs and CronJobs. */
 public final class JobStrategies {

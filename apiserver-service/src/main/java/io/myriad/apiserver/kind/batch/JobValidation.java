@@ -1,18 +1,18 @@
 package io.myriad.apiserver.kind.batch;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.pod.PodSpecValidation;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Validates the spec of jobs and its immutable fields. */
 final class JobValidation {

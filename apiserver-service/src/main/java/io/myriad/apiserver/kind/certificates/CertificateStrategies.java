@@ -1,5 +1,14 @@
 package io.myriad.apiserver.kind.certificates;
 
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -8,15 +17,6 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
-
-
 
 /** The kinds of the certificates group besides signing requests. */
 public final class CertificateStrategies {

@@ -1,11 +1,5 @@
 package io.myriad.apiserver.kind.certificates;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Timestamps;
-import io.myriad.apiserver.kind.validation.Certificates;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.PemBlock;
-import io.myriad.certificates.CertificateRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -20,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
@@ -27,7 +22,12 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Timestamps;
+import io.myriad.apiserver.kind.validation.Certificates;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.PemBlock;
+import io.myriad.certificates.CertificateRequest;
 
 /** The keys and certificates in a PodCertificateRequest: the kubelet has the key, and the signer has issued for it. */
 final class PodCertificateValidation {

@@ -1,22 +1,22 @@
 package io.myriad.apiserver.kind.certificates;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * The status of certificate signing requests: a decision, which the subresource {@code approval} takes, and the

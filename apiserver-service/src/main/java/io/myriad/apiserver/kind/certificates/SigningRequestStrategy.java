@@ -1,19 +1,19 @@
 package io.myriad.apiserver.kind.certificates;
 
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Certificate signing requests. Their spec never changes; who made one is written by admission. The status belongs to

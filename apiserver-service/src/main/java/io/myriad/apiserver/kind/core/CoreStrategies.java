@@ -1,5 +1,17 @@
 package io.myriad.apiserver.kind.core;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.codec.JsonSyntax;
 import io.myriad.api.value.Names;
@@ -14,18 +26,6 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The smaller kinds of the core group. */
 public final class CoreStrategies {

@@ -1,5 +1,13 @@
 package io.myriad.apiserver.kind.core;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -8,14 +16,6 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.QuotaResources;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** ResourceQuotas and LimitRanges. */
 public final class QuotaStrategies {

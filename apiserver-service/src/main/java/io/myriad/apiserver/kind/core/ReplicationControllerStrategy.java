@@ -1,5 +1,11 @@
 package io.myriad.apiserver.kind.core;
 
+import java.util.List;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -8,11 +14,6 @@ import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
 
 /** The strategy of ReplicationControllers. */
 public final class ReplicationControllerStrategy {

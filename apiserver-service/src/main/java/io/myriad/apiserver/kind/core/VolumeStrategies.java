@@ -1,5 +1,17 @@
 package io.myriad.apiserver.kind.core;
 
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
 import io.myriad.api.value.Names;
@@ -15,18 +27,6 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** PersistentVolumes and PersistentVolumeClaims. */
 public final class VolumeStrategies {
@@ -195,7 +195,8 @@ public final class VolumeStrategies {
             VolumeSourceDefaults.apply(spec);
             Defaults.text(Defaults.object(volume, "status"), "phase", "Pending");
         }).onCreate(volume -> volume.putObject("status").put("phase", "Pending").put("lastPhaseTransitionTime",
-                now(clock))).onStatusUpdate((volume, old) -> transition(volume, old, clock)).rules(VolumeStrategies::volume)
+                now(clock))).onStatusUpdate((volume, old) -> transition(volume, old, clock))
+                .rules(VolumeStrategies::volume)
                 .updateRules(VolumeStrategies::volumeChanges).warns(VolumeStrategies::volumeWarnings);
     }
 
@@ -288,7 +289,8 @@ public final class VolumeStrategies {
             VolumeSourceValidation.validate(place.on(spec.at(source).value()), source, true, name);
         }
         if (!VolumeSourceValidation.FLEX.equals(source) && spec.at(VolumeSourceValidation.FLEX).present()) {
-            VolumeSourceValidation.validate(spec.at(VolumeSourceValidation.FLEX), VolumeSourceValidation.FLEX, true, name);
+            VolumeSourceValidation.validate(spec.at(VolumeSourceValidation.FLEX), VolumeSourceValidation.FLEX, true,
+                    name);
         }
         Check policy = spec.at("persistentVolumeReclaimPolicy");
         if (spec.at("hostPath").at("path").text().matches("/+") && policy.is("Recycle")) {

@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.events;
 
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import tools.jackson.databind.JsonNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.storage.ProtobufIndexer;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import tools.jackson.databind.JsonNode;
-
-
 
 /** Events, which the core group and {@code events.k8s.io} serve with other names. Errors use those of the core group. */
 public final class EventStrategies {

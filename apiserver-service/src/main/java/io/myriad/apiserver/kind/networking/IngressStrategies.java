@@ -1,5 +1,9 @@
 package io.myriad.apiserver.kind.networking;
 
+import java.util.List;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.service.ServiceValidation;
@@ -8,10 +12,6 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategies of Ingresses and IngressClasses. */
 public final class IngressStrategies {

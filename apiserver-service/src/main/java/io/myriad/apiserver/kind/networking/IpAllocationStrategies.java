@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.networking;
 
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-
-
 
 /** The strategies of IPAddresses and ServiceCIDRs. */
 public final class IpAllocationStrategies {

@@ -1,5 +1,14 @@
 package io.myriad.apiserver.kind.networking;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.core.pod.ProbeValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -9,15 +18,6 @@ import io.myriad.apiserver.kind.validation.AddressWarnings;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategy of NetworkPolicies. */
 public final class NetworkPolicyStrategy {

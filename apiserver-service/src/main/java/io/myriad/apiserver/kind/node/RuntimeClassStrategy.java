@@ -1,5 +1,12 @@
 package io.myriad.apiserver.kind.node;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.pod.TolerationValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -8,13 +15,6 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategy of RuntimeClasses. */
 public final class RuntimeClassStrategy {

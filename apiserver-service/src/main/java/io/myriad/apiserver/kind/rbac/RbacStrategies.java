@@ -1,5 +1,11 @@
 package io.myriad.apiserver.kind.rbac;
 
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -8,12 +14,6 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.NameRule;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The strategies of Roles, ClusterRoles and their bindings. */
 public final class RbacStrategies {

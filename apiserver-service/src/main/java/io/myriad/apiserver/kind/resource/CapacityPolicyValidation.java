@@ -1,15 +1,15 @@
 package io.myriad.apiserver.kind.resource;
 
+import java.math.BigDecimal;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.StringNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.math.BigDecimal;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.StringNode;
-
-
 
 /** Validates requests for device capacity against the policy of the device: a list of valid values or a range. */
 final class CapacityPolicyValidation {

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.kind.resource;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.core.pod.SchedulingValidation;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ConditionValidation;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Validates the status of a ResourceClaim: allocated devices, reservations, and device status. */
 final class DeviceAllocationValidation {

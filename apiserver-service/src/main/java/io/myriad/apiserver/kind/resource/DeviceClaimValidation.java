@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.resource;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the spec of ResourceClaims and their templates. */
 final class DeviceClaimValidation {

@@ -1,5 +1,16 @@
 package io.myriad.apiserver.kind.resource;
 
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -11,17 +22,6 @@ import io.myriad.apiserver.kind.validation.ConditionValidation;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Dynamic resource allocation. */
 public final class DeviceStrategies {

@@ -1,18 +1,18 @@
 package io.myriad.apiserver.kind.resource;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.Expressions;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
-
-
 
 /** Validation rules common to claims, classes, slices and taint rules of devices. */
 final class DeviceValidation {

@@ -1,16 +1,16 @@
 package io.myriad.apiserver.kind.resource;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.pod.SchedulingValidation;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
-
-
 
 /** Validates ResourceSlices. */
 final class ResourceSliceValidation {

@@ -1,11 +1,12 @@
 package io.myriad.apiserver.kind.scheduling;
 
+import java.util.Map;
+
 import io.myriad.apiserver.kind.core.pod.PodSpecValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.Map;
 
 /** The strategy of PriorityClasses. */
 public final class PriorityClassStrategy {

@@ -1,5 +1,14 @@
 package io.myriad.apiserver.kind.storage;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.VolumeStrategies;
@@ -12,15 +21,6 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The kinds of the storage group. */
 public final class StorageStrategies {

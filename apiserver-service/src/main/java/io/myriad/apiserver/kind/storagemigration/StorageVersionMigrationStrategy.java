@@ -1,14 +1,14 @@
 package io.myriad.apiserver.kind.storagemigration;
 
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ConditionValidation;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-
-
 
 /** StorageVersionMigrations. */
 public final class StorageVersionMigrationStrategy {

@@ -1,8 +1,5 @@
 package io.myriad.apiserver.kind.strategy;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.NameRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +8,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.NameRule;
 
 /**
  * A strategy composed of functions, for kinds that need no class of their own. Configured once before use, then

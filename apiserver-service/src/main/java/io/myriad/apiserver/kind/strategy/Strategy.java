@@ -1,14 +1,14 @@
 package io.myriad.apiserver.kind.strategy;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.validation.NameRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.validation.NameRule;
 
 /**
  * The defaulting and validation of a kind, as upstream's registry strategies. Receives whole decoded objects in the

@@ -240,8 +240,7 @@ public final class Check {
     }
 
     /** The quantity, or null when there is none. The codecs have refused texts that are none. */
-    public @Nullable
-    Quantity parsed() {
+    public @Nullable Quantity parsed() {
         return present() ? quantity(value) : null;
     }
 

@@ -25,7 +25,8 @@ public final class Expressions {
      *
      * @param absent what to say when there is none
      */
-    public static AdmissionExpression check(Check expression, String absent, ExpressionScope scope, ExpressionResult result) {
+    public static AdmissionExpression check(Check expression, String absent, ExpressionScope scope,
+            ExpressionResult result) {
         AdmissionExpression compiled = scope.compile(expression.text(), result);
         if (expression.text().isBlank()) {
             expression.add(FieldError.required(expression.path(), absent));

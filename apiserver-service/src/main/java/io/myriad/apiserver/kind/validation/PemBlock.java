@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param headers whether it has any
  */
-@SuppressWarnings("ArrayRecordComponent") public // blocks are never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // blocks are never compared
 record PemBlock(String type, boolean headers, byte[] content) {
     public static final String CERTIFICATE = "CERTIFICATE";
 
@@ -56,8 +57,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
     }
 
     /** The content as a certificate; null when it is none. */
-    public @Nullable
-    X509CertificateHolder certificate() {
+    public @Nullable X509CertificateHolder certificate() {
         try {
             return new X509CertificateHolder(content);
         } catch (IOException | RuntimeException malformed) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.NameRule;
 
 /**
  * Applies a strategy that knows the stored version only to objects of another one. Errors name the fields of the stored

@@ -1,13 +1,5 @@
 package io.myriad.apiserver.registry.hooks;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.apiserver.authorization.Authorizer;
-import io.myriad.apiserver.registry.Metadata;
-import io.myriad.apiserver.registry.WriteHooks;
-import io.myriad.apiserver.registry.WriteRequest;
-import io.myriad.apiserver.storage.ObjectLookup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,11 +8,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
+import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.registry.Metadata;
+import io.myriad.apiserver.registry.WriteHooks;
+import io.myriad.apiserver.registry.WriteRequest;
+import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
  * Restricts who gets devices. Administrative access, for devices that others may use, is for namespaces labelled for it.

@@ -1,8 +1,9 @@
 package io.myriad.apiserver.registry.hooks;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.WriteHooks;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps a deleted namespace until its {@code spec.finalizers} are removed. */
 public final class NamespaceHooks implements WriteHooks {

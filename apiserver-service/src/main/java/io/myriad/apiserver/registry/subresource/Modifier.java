@@ -1,14 +1,14 @@
 package io.myriad.apiserver.registry.subresource;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.Updater;
 import io.myriad.apiserver.storage.CachedObject;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-
 
 /**
  * Updates objects for operations that only change a part of them, such as binding a pod: without strategy, admission

@@ -1,12 +1,12 @@
 package io.myriad.apiserver.registry.subresource;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.WriteRequest;
-import tools.jackson.databind.node.ObjectNode;
-
 
 /** A part of objects that clients read and write by itself, at a subresource. */
 public interface ObjectPart {

@@ -1,5 +1,11 @@
 package io.myriad.apiserver.registry.subresource;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.ObjectType;
@@ -13,12 +19,6 @@ import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.Updater;
 import io.myriad.apiserver.registry.WriteRequest;
-import java.util.ArrayList;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Subresources that show the whole object and update one part of it: finalizers of namespaces, approval of certificate

@@ -1,5 +1,11 @@
 package io.myriad.apiserver.registry.subresource;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -11,12 +17,6 @@ import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.registry.Writes;
-import java.util.ArrayList;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Binds pods to nodes. */
 public final class PodBinding {

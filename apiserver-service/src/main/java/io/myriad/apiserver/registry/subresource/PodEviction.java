@@ -1,5 +1,14 @@
 package io.myriad.apiserver.registry.subresource;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -20,15 +29,6 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
 import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 import io.myriad.apiserver.storage.Selection;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * Evicts pods within the limits of their PodDisruptionBudgets. The budget's status is updated before the pod is

@@ -1,5 +1,18 @@
 package io.myriad.apiserver.registry.subresource;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
@@ -21,19 +34,6 @@ import io.myriad.apiserver.registry.WriteHooks;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.registry.Writes;
 import io.myriad.apiserver.storage.CachedObject;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /**
  * The {@code scale} subresource: reads the replica count from the parent object, and writes it subject to the

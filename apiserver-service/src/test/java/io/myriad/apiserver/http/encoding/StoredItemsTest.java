@@ -1,5 +1,15 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.http.stream.BodyChunk;
 import io.myriad.apiserver.http.stream.ChunkedBody;
@@ -8,16 +18,6 @@ import io.myriad.apiserver.http.stream.FramedChunk;
 import io.myriad.apiserver.http.stream.ReadyStream;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.testing.Await;
-import io.netty.channel.embedded.EmbeddedChannel;
-import java.io.ByteArrayOutputStream;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
-
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

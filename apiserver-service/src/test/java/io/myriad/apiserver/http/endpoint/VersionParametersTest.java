@@ -1,16 +1,16 @@
 package io.myriad.apiserver.http.endpoint;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
-import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.apiserver.storage.ContinueToken;
 import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.storage.ContinueToken;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

@@ -1,13 +1,14 @@
 package io.myriad.apiserver.http.filter;
 
-import io.myriad.apiserver.http.call.SourceAddresses;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.apiserver.http.call.SourceAddresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

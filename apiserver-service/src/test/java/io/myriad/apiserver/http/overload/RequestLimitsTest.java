@@ -1,20 +1,5 @@
 package io.myriad.apiserver.http.overload;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.flowcontrol.Flow;
-import io.myriad.apiserver.flowcontrol.FlowConfiguration;
-import io.myriad.apiserver.flowcontrol.FlowControl;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.apiserver.http.transport.HttpListener;
-import io.myriad.apiserver.http.transport.InProcessTransport;
-import io.myriad.testing.Await;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +14,27 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.flowcontrol.Flow;
+import io.myriad.apiserver.flowcontrol.FlowConfiguration;
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.transport.HttpListener;
+import io.myriad.apiserver.http.transport.InProcessTransport;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

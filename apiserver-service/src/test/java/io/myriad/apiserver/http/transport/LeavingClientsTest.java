@@ -1,11 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.Credential;
-import io.myriad.certificates.TrustedAuthorities;
-import io.myriad.testing.Await;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,12 +14,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+
+import io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.Credential;
+import io.myriad.certificates.TrustedAuthorities;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

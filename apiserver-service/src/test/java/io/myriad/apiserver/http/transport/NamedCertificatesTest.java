@@ -1,11 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.apiserver.http.call.CallHandler;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.CredentialChain;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
@@ -18,10 +12,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-
+import io.myriad.apiserver.http.call.CallHandler;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CredentialChain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,16 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
-import io.myriad.api.StatusReason;
-import io.myriad.apiserver.http.call.CallHandler;
-import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.stream.ChunkedBody;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.Credential;
-import io.myriad.certificates.TrustedAuthorities;
-import io.myriad.testing.Await;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,11 +15,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+
+import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 
-
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.apiserver.http.call.CallHandler;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.Credential;
+import io.myriad.certificates.TrustedAuthorities;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,11 @@
 package io.myriad.apiserver.http.watch;
 
+import org.junit.jupiter.api.Test;
+
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
-import org.junit.jupiter.api.Test;
-
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,14 +1,15 @@
 package io.myriad.apiserver.http.watch;
 
-import io.myriad.apiserver.http.stream.ReadyStream;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+
+import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.apiserver.http.stream.ReadyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,5 @@
 package io.myriad.apiserver.http.watch;
 
-import io.myriad.apiserver.http.stream.ReadyStream;
-import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.apiserver.storage.WatchCursor;
-import io.myriad.testing.Await;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.DefaultEventLoop;
-import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -15,11 +8,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-
+import io.myriad.apiserver.http.stream.ReadyStream;
+import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

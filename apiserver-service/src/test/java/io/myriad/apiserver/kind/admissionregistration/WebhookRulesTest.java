@@ -1,15 +1,15 @@
 package io.myriad.apiserver.kind.admissionregistration;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.strategy.Strategy;
 import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.kind.certificates;
 
-import io.myriad.apiserver.kind.validation.Certificates;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.KeyPairs;
-import io.myriad.testing.FuzzTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.apiserver.kind.validation.Certificates;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.KeyPairs;
+import io.myriad.testing.FuzzTarget;
 
 /** Certificates, certificate requests and keys in API objects. The input is tried both as PEM and as DER. */
 class CertificatesFuzzTest extends FuzzTarget {

@@ -1,14 +1,5 @@
 package io.myriad.apiserver.kind.certificates;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.core.CoreStrategies;
-import io.myriad.apiserver.kind.strategy.Strategy;
-import io.myriad.apiserver.kind.validation.Certificates;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.CertificateRequest;
-import io.myriad.certificates.CertificateSigner;
-import io.myriad.certificates.KeyPairs;
-import io.myriad.certificates.Pem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -20,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
@@ -29,7 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.core.CoreStrategies;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Certificates;
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CertificateRequest;
+import io.myriad.certificates.CertificateSigner;
+import io.myriad.certificates.KeyPairs;
+import io.myriad.certificates.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

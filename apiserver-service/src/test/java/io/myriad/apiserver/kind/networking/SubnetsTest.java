@@ -1,14 +1,14 @@
 package io.myriad.apiserver.kind.networking;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.core.service.ServiceValidation;
-import io.myriad.apiserver.kind.strategy.Strategy;
 import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.core.service.ServiceValidation;
+import io.myriad.apiserver.kind.strategy.Strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,19 +1,19 @@
 package io.myriad.apiserver.registry.hooks;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.registry.FieldValidation;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.KnownObjects;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 import static org.assertj.core.api.Assertions.assertThat;
 

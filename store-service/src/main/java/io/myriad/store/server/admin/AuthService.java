@@ -1,6 +1,21 @@
 package io.myriad.store.server.admin;
 
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
 import io.grpc.ServerServiceDefinition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.api.AuthGrpc;
 import io.myriad.store.api.AuthRoleGetRequest;
 import io.myriad.store.api.AuthRoleGetResponse;
@@ -24,21 +39,6 @@ import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AuthState;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
-import java.security.SecureRandom;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a separate

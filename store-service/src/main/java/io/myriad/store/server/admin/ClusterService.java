@@ -1,7 +1,11 @@
 package io.myriad.store.server.admin;
 
+import java.util.Map;
+import java.util.function.BiFunction;
+
 import com.google.protobuf.MessageLite;
 import io.grpc.ServerServiceDefinition;
+
 import io.myriad.store.api.ClusterGrpc;
 import io.myriad.store.api.MemberAddRequest;
 import io.myriad.store.api.MemberAddResponse;
@@ -19,10 +23,6 @@ import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
-import java.util.Map;
-import java.util.function.BiFunction;
-
-
 
 /** {@code etcdserverpb.Cluster}. */
 public final class ClusterService {

@@ -1,7 +1,16 @@
 package io.myriad.store.server.admin;
 
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
 import com.google.protobuf.MessageLite;
 import io.grpc.ServerServiceDefinition;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.api.AlarmMember;
 import io.myriad.store.api.AlarmRequest;
 import io.myriad.store.api.AlarmResponse;
@@ -32,15 +41,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** {@code etcdserverpb.Maintenance}. */
 public final class MaintenanceService {

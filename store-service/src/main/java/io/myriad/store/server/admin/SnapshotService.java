@@ -1,13 +1,5 @@
 package io.myriad.store.server.admin;
 
-import io.grpc.stub.ServerCallStreamObserver;
-import io.myriad.store.disk.OwnerOnly;
-import io.myriad.store.server.member.StoreMember;
-import io.myriad.store.server.rpc.Identities;
-import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.EtcdExport;
-import io.myriad.store.state.StoreError;
-import io.myriad.store.wire.WireMessage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -16,10 +8,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
+
+import io.grpc.stub.ServerCallStreamObserver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.store.disk.OwnerOnly;
+import io.myriad.store.server.member.StoreMember;
+import io.myriad.store.server.rpc.Identities;
+import io.myriad.store.server.rpc.Statuses;
+import io.myriad.store.state.EtcdExport;
+import io.myriad.store.state.StoreError;
+import io.myriad.store.wire.WireMessage;
 
 /**
  * {@code Maintenance.Snapshot}: this member's state as an etcd database. It is written to an unnamed temporary file

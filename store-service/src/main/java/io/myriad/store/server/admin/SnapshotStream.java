@@ -1,12 +1,5 @@
 package io.myriad.store.server.admin;
 
-import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.myriad.store.api.SnapshotResponse;
-import io.myriad.store.server.options.Versions;
-import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.StoreError;
-import io.myriad.store.wire.WireMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,11 +8,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.store.api.SnapshotResponse;
+import io.myriad.store.server.options.Versions;
+import io.myriad.store.server.rpc.Statuses;
+import io.myriad.store.state.StoreError;
+import io.myriad.store.wire.WireMessage;
 
 /**
  * One response to {@code Maintenance.Snapshot}: the database in chunks, each with the number of remaining bytes, then

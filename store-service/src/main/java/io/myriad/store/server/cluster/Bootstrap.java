@@ -1,12 +1,12 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.raft.Member;
-import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.Membership;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 
+import io.myriad.store.raft.Member;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.Membership;
 
 /**
  * What a member finds out before it runs: who it is, and who belongs to its cluster.

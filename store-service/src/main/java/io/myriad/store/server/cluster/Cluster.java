@@ -1,12 +1,5 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.api.Member;
-import io.myriad.store.api.MemberListResponse;
-import io.myriad.store.api.ResponseHeader;
-import io.myriad.store.raft.JRaftLog;
-import io.myriad.store.raft.PeerTransport;
-import io.myriad.store.server.consensus.PeerRequests;
-import io.myriad.store.state.Membership;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -14,11 +7,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.store.api.Member;
+import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.api.ResponseHeader;
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.state.Membership;
 
 /**
  * This member's view of the cluster. When the list of members changes, it updates the Raft configuration, peer
@@ -87,7 +87,9 @@ public final class Cluster {
     }
 
     /** Whether this member is a learner; checked for each client request. */
-    public boolean isLearner() { return learner; }
+    public boolean isLearner() {
+        return learner;
+    }
 
     /** Whether a member is connected. */
     boolean isConnected(long id) {

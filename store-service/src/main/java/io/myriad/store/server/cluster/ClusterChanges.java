@@ -1,6 +1,17 @@
 package io.myriad.store.server.cluster;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
 import com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.api.Member;
 import io.myriad.store.api.MemberAddRequest;
 import io.myriad.store.api.MemberAddResponse;
@@ -14,17 +25,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.Membership;
 import io.myriad.store.state.MembershipOperation;
 import io.myriad.store.state.StoreError;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * Membership changes. The leader validates and proposes them, because it is connected to all members; other members
@@ -51,7 +51,8 @@ public final class ClusterChanges {
         void accept(@Nullable StoreError error, MemberAddResponse response);
     }
 
-    public ClusterChanges(MemberOptions options, JRaftLog log, Cluster cluster, Proposer proposer, LongSupplier unixMillis,
+    public ClusterChanges(MemberOptions options, JRaftLog log, Cluster cluster, Proposer proposer,
+            LongSupplier unixMillis,
             LongSupplier nanoTime) {
         this.options = options;
         this.log = log;

@@ -1,8 +1,18 @@
 package io.myriad.store.server.concurrency;
 
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.grpc.stub.ServerCallStreamObserver;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.api.codec.MalformedException;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.server.member.StoreMember;
@@ -12,16 +22,6 @@ import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * Runs requests that may wait for other clients for long, each on its own virtual thread, and cancels them when their

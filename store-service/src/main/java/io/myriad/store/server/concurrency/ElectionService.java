@@ -1,9 +1,12 @@
 package io.myriad.store.server.concurrency;
 
+import java.util.Map;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.grpc.ServerServiceDefinition;
+
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RangeResponse;
@@ -25,9 +28,6 @@ import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.server.rpc.Methods;
-import java.util.Map;
-
-
 
 /**
  * {@code v3electionpb.Election}. The head of a {@link KeyQueue} is the leader, and the value of its key is what it

@@ -1,7 +1,12 @@
 package io.myriad.store.server.concurrency;
 
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Parser;
+
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.DeleteRangeResponse;
 import io.myriad.store.api.LeaseGrantResponse;
@@ -21,11 +26,6 @@ import io.myriad.store.state.OperationDecoder;
 import io.myriad.store.state.OperationRules;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-
-
 
 /**
  * A blocking client of this member's own API, for services built on keys (locks and elections). For virtual threads.

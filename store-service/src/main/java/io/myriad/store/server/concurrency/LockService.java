@@ -1,8 +1,11 @@
 package io.myriad.store.server.concurrency;
 
+import java.util.Map;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.grpc.ServerServiceDefinition;
+
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.lock.LockGrpc;
@@ -11,9 +14,6 @@ import io.myriad.store.api.lock.LockResponse;
 import io.myriad.store.api.lock.UnlockRequest;
 import io.myriad.store.api.lock.UnlockResponse;
 import io.myriad.store.server.rpc.Methods;
-import java.util.Map;
-
-
 
 /**
  * {@code v3lockpb.Lock}. The head of a {@link KeyQueue} holds the lock. A client that disconnects while waiting leaves

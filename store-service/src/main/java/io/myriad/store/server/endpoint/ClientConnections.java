@@ -1,7 +1,8 @@
 package io.myriad.store.server.endpoint;
 
-import io.myriad.store.metrics.MetricRegistry;
-import io.myriad.store.server.options.ClientLimits;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,11 +12,10 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.store.metrics.MetricRegistry;
+import io.myriad.store.server.options.ClientLimits;
 
 /** Counts client connections, refuses those above the limit and closes idle or slow ones. */
 final class ClientConnections {

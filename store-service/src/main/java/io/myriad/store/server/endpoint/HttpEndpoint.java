@@ -1,14 +1,13 @@
 package io.myriad.store.server.endpoint;
 
-import io.myriad.store.api.AlarmType;
-import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.server.gateway.GatewayRoutes;
-import io.myriad.store.server.gateway.JsonGateway;
-import io.myriad.store.server.member.StoreMember;
-import io.myriad.store.server.member.StoreMetrics;
-import io.myriad.store.server.options.RequestLimits;
-import io.myriad.store.server.options.Versions;
-import io.myriad.store.state.Alarms;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,16 +26,17 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.BiConsumer;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.store.api.AlarmType;
+import io.myriad.store.raft.ReplicatedLog;
+import io.myriad.store.server.gateway.GatewayRoutes;
+import io.myriad.store.server.gateway.JsonGateway;
+import io.myriad.store.server.member.StoreMember;
+import io.myriad.store.server.member.StoreMetrics;
+import io.myriad.store.server.options.RequestLimits;
+import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.Alarms;
 
 /** What etcd serves over HTTP/1.1 beside gRPC: {@code /health}, {@code /livez}, {@code /readyz}, {@code /version}, {@code /metrics} and {@code /debug/vars}. */
 final class HttpEndpoint {

@@ -1,7 +1,12 @@
 package io.myriad.store.server.gateway;
 
+import java.util.HashMap;
+import java.util.Map;
+
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.api.AuthGrpc;
 import io.myriad.store.api.ClusterGrpc;
 import io.myriad.store.api.KVGrpc;
@@ -11,11 +16,6 @@ import io.myriad.store.api.WatchGrpc;
 import io.myriad.store.api.election.ElectionGrpc;
 import io.myriad.store.api.lock.LockGrpc;
 import io.myriad.store.server.rpc.Marshallers;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** Maps the paths of the JSON gateway to gRPC methods, with etcd's paths. */
 public final class GatewayRoutes {

@@ -72,8 +72,7 @@ public final class JsonGateway {
      * @param done runs on that event loop when the answer is complete
      * @return the call, null if it was answered without one
      */
-    public @Nullable
-    Exchange handle(ChannelHandlerContext context, FullHttpRequest request, Runnable done) {
+    public @Nullable Exchange handle(ChannelHandlerContext context, FullHttpRequest request, Runnable done) {
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         GatewayRoutes.Route route = Table.ROUTES.find(new QueryStringDecoder(request.uri()).path());
         if (route == null) {

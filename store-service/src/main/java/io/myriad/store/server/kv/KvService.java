@@ -1,7 +1,16 @@
 package io.myriad.store.server.kv;
 
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.mvcc.RangeQuery;
@@ -20,15 +29,6 @@ import io.myriad.store.state.OperationRules;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /** {@code etcdserverpb.KV}. */
 public final class KvService {

@@ -1,9 +1,17 @@
 package io.myriad.store.server.kv;
 
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
 import com.google.protobuf.ByteString;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.codec.MalformedException;
 import io.myriad.store.api.LeaseGrantRequest;
 import io.myriad.store.api.LeaseGrpc;
@@ -32,14 +40,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.LeaseRequest;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** {@code etcdserverpb.Lease}. */
 public final class LeaseService {

@@ -1,6 +1,12 @@
 package io.myriad.store.server.kv;
 
+import java.util.Arrays;
+import java.util.concurrent.RejectedExecutionException;
+
 import io.grpc.stub.ServerCallStreamObserver;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.KeyVersion;
@@ -14,12 +20,6 @@ import io.myriad.store.state.Responses;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 import io.myriad.store.wire.WireMessage;
-import java.util.Arrays;
-import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * Streams a range in chunks, as fast as the client reads. All chunks come from the view that was current at the start,

@@ -1,5 +1,7 @@
 package io.myriad.store.server.lease;
 
+import java.util.function.LongSupplier;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.Renewal;
@@ -7,8 +9,6 @@ import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.LinearizableReads;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
-import java.util.function.LongSupplier;
-
 
 /**
  * Answers requests that only the leader's lease clock can answer. Results are returned only after a quorum has

@@ -1,15 +1,15 @@
 package io.myriad.store.server.lease;
 
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.LeaderRequests;
 import io.myriad.store.server.consensus.PeerRequests;
 import io.myriad.store.state.StoreError;
-import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * Lease renewals and remaining times, which only the leader knows. Other members forward these requests to it. A

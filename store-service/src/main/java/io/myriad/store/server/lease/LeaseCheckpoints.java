@@ -1,5 +1,14 @@
 package io.myriad.store.server.lease;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.RemainingTime;
 import io.myriad.store.server.consensus.Proposer;
@@ -7,15 +16,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.LeaseCheckpoint;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * Checkpoints the remaining times of leases for the next leader. The leader proposes a checkpoint with the remaining

@@ -1,14 +1,14 @@
 package io.myriad.store.server.lease;
 
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.Proposer;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.LeaseRequest;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-
 
 /** Proposes to revoke expired leases. Only the leader does this, by its own clock. */
 public final class LeaseExpiry {

@@ -1,13 +1,13 @@
 package io.myriad.store.server.maintenance;
 
-import io.myriad.store.mvcc.ReadView;
-import io.myriad.store.server.options.AutoCompaction;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.store.mvcc.ReadView;
+import io.myriad.store.server.options.AutoCompaction;
 
 /**
  * Decides when to compact and at which revision, with etcd's rules. In periodic mode it samples the revision ten times

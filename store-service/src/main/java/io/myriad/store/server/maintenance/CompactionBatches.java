@@ -1,14 +1,15 @@
 package io.myriad.store.server.maintenance;
 
-import io.myriad.store.server.options.CompactionPace;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.server.options.CompactionPace;
 
 /**
  * Removes compacted versions in the background, a batch at a time with a pause after each. Versions that watchers or

@@ -1,11 +1,5 @@
 package io.myriad.store.server.maintenance;
 
-import io.myriad.store.mvcc.RevisionHash;
-import io.myriad.store.mvcc.RevisionStatus;
-import io.myriad.store.mvcc.StoreView;
-import io.myriad.store.server.options.CorruptionChecks;
-import io.myriad.store.server.options.MemberOptions;
-import io.myriad.store.state.StoreError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -25,11 +19,17 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.store.mvcc.RevisionHash;
+import io.myriad.store.mvcc.RevisionStatus;
+import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.server.options.CorruptionChecks;
+import io.myriad.store.server.options.MemberOptions;
+import io.myriad.store.state.StoreError;
 
 /**
  * Compares the checksum of this member's keys with those of other members at the same revision. Replication guarantees
@@ -79,7 +79,8 @@ public final class CorruptionCheck {
      * @param reads calls back when everything that was acknowledged before can be read here
      * @param alarm raises the alarm for a member; 0: it is not known which
      */
-    public CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members, BiConsumer<Long, Request> peers,
+    public CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members,
+            BiConsumer<Long, Request> peers,
             Supplier<StoreView> views, Executor readers, Consumer<Consumer<@Nullable StoreError>> reads,
             LongConsumer alarm, LongSupplier nanoTime) {
         this.checks = options.corruptionChecks();

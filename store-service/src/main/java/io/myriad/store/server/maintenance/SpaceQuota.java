@@ -1,5 +1,12 @@
 package io.myriad.store.server.maintenance;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.api.AlarmRequest;
 import io.myriad.store.api.AlarmType;
 import io.myriad.store.server.consensus.Proposer;
@@ -8,13 +15,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.Operation;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * The storage quota: bytes of used pages, history included, not the length of the page file, which is defragmented

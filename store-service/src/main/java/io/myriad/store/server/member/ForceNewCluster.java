@@ -1,5 +1,11 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.raft.ForceNewClusterLog;
 import io.myriad.store.raft.Member;
@@ -8,12 +14,6 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /** Implements {@code --force-new-cluster}: makes a member the only one of its cluster, with all its data. */
 public final class ForceNewCluster {

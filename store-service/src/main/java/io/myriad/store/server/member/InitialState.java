@@ -1,5 +1,12 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
 import io.myriad.store.disk.DurableFile;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
@@ -9,13 +16,6 @@ import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.stream.Stream;
-
 
 /** Creates the initial state of a member from an etcd snapshot ({@code --initial-snapshot}). */
 public final class InitialState {

@@ -1,19 +1,19 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.raft.ReplicatedState;
-import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.StateCheckpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.StateCheckpoint;
 
 /**
  * The content of Raft snapshots. The state itself is in the page file, so a snapshot contains only the applied index

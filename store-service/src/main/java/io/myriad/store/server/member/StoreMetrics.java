@@ -1,9 +1,16 @@
 package io.myriad.store.server.member;
 
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
+
 import io.myriad.metrics.HeapShare;
 import io.myriad.metrics.JvmMetrics;
 import io.myriad.metrics.ProcessMetrics;
@@ -12,13 +19,6 @@ import io.myriad.store.mvcc.ValueCacheStats;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.server.options.Versions;
 import io.myriad.store.state.OperationCounts;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongConsumer;
-
-
 
 /** The store's metrics, under etcd's names. */
 public final class StoreMetrics {

@@ -1,6 +1,18 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
 import com.google.protobuf.MessageLite;
+import io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.store.api.Member;
 import io.myriad.store.api.MemberAddRequest;
 import io.myriad.store.api.MemberListResponse;
@@ -10,18 +22,6 @@ import io.myriad.store.server.cluster.ClusterChanges;
 import io.myriad.store.server.consensus.PeerRequests;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
-import io.netty.handler.ssl.SslContext;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /**
  * Replaces a member that has lost its data by a new one at the same URLs, as {@code member remove} and {@code member

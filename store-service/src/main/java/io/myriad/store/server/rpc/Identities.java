@@ -1,5 +1,11 @@
 package io.myriad.store.server.rpc;
 
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -7,19 +13,13 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.certificates.CertificateSubject;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.state.AuthState;
 import io.myriad.store.state.Caller;
 import io.myriad.store.state.StoreError;
-import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * Identifies the caller of a request by its token, or by the common name of its client certificate if those are

@@ -1,8 +1,12 @@
 package io.myriad.store.server.rpc;
 
+import java.util.concurrent.Executor;
+
 import com.google.protobuf.MessageLite;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.state.Caller;
 import io.myriad.store.state.Command;
@@ -10,10 +14,6 @@ import io.myriad.store.state.Operation;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
-
-
 
 /** Sends the response of a unary call, once. */
 public final class Responder {

@@ -1,6 +1,10 @@
 package io.myriad.store.server.watch;
 
+import java.nio.charset.StandardCharsets;
+
 import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.WatchSink;
@@ -9,10 +13,6 @@ import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.options.RequestLimits;
 import io.myriad.store.wire.Wire;
 import io.myriad.store.wire.WireMessage;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
-
-
 
 /**
  * Encodes {@code WatchResponse} messages. Events contain the stored bytes of their key-values; field numbers are those

@@ -1,9 +1,14 @@
 package io.myriad.store.server.watch;
 
+import java.util.Map;
+
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.api.codec.MalformedException;
 import io.myriad.store.api.WatchCreateRequest;
 import io.myriad.store.api.WatchGrpc;
@@ -21,11 +26,6 @@ import io.myriad.store.state.AuthRules;
 import io.myriad.store.state.AuthState;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
-import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-
 
 /** {@code etcdserverpb.Watch}. */
 public final class WatchService {

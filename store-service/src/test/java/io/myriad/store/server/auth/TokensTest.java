@@ -1,22 +1,22 @@
 package io.myriad.store.server.auth;
 
-import com.google.protobuf.ByteString;
-import io.myriad.certificates.KeyPairs;
-import io.myriad.certificates.Pem;
-import io.myriad.store.api.auth.User;
-import io.myriad.store.server.options.TokenSettings;
-import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+
+import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-
+import io.myriad.certificates.KeyPairs;
+import io.myriad.certificates.Pem;
+import io.myriad.store.api.auth.User;
+import io.myriad.store.server.options.TokenSettings;
+import io.myriad.store.state.AuthState;
+import io.myriad.store.state.Caller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

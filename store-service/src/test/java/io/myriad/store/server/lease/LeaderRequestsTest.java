@@ -1,20 +1,20 @@
 package io.myriad.store.server.lease;
 
-import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.raft.UnusedLog;
-import io.myriad.store.server.consensus.LeaderRequests;
-import io.myriad.store.server.consensus.LinearizableReads;
-import io.myriad.store.state.StoreError;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-
+import io.myriad.store.raft.ReplicatedLog;
+import io.myriad.store.raft.UnusedLog;
+import io.myriad.store.server.consensus.LeaderRequests;
+import io.myriad.store.server.consensus.LinearizableReads;
+import io.myriad.store.state.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,14 +1,15 @@
 package io.myriad.store.server.maintenance;
 
-import io.myriad.store.server.options.CompactionPace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
 import org.junit.jupiter.api.Test;
 
+import io.myriad.store.server.options.CompactionPace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,16 @@
 package io.myriad.store.server.maintenance;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
 import com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.myriad.flags.FlagTable;
 import io.myriad.store.StoreApplication;
 import io.myriad.store.api.DeleteRangeRequest;
@@ -19,16 +29,6 @@ import io.myriad.store.state.OperationDecoder;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
 import io.myriad.testing.Await;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-
 
 import static org.assertj.core.api.Assertions.assertThat;
 

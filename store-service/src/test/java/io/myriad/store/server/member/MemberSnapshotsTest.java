@@ -1,5 +1,12 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.raft.ReplicatedState;
@@ -7,13 +14,6 @@ import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-
 
 import static org.assertj.core.api.Assertions.assertThat;
 

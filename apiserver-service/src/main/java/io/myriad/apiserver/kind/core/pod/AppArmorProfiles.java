@@ -1,11 +1,12 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.validation.TreeComparison;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.validation.TreeComparison;
 
 /** Sets the AppArmor profiles of a new pod's containers from the older annotations. */
 final class AppArmorProfiles {

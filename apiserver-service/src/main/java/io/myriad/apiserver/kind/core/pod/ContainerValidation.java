@@ -1,13 +1,13 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.ResourceValidation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.ResourceValidation;
 
 /** Validates regular, init and ephemeral containers. */
 final class ContainerValidation {

@@ -1,15 +1,15 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-
-
 
 /** Validates the environment variables of containers, and what else is taken from fields of the pod. */
 final class EnvironmentValidation {

@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Adds containers to a running pod through the {@code ephemeralcontainers} subresource. */
 public final class EphemeralContainers {

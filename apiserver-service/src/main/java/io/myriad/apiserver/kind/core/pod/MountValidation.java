@@ -1,12 +1,12 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates where containers find the volumes of their pod. Upstream mostly names the list, not the element. */
 final class MountValidation {

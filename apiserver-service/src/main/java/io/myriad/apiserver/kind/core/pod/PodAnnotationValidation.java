@@ -1,13 +1,14 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
+import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the annotations that mean something to Kubernetes itself, of pods and of templates. */
 final class PodAnnotationValidation {
@@ -56,7 +57,8 @@ final class PodAnnotationValidation {
 
     private static void seccomp(Check profile) {
         if (profile.text().startsWith(LOCALHOST)) {
-            VolumeSourceValidation.descending(profile.on(StringNode.valueOf(profile.text().substring(LOCALHOST.length()))));
+            VolumeSourceValidation
+                    .descending(profile.on(StringNode.valueOf(profile.text().substring(LOCALHOST.length()))));
         } else if (!List.of("runtime/default", "docker/default", "unconfined").contains(profile.text())) {
             profile.invalid("must be a valid seccomp profile");
         }

@@ -1,21 +1,21 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** The resources that a pod asks for as a whole, next to what its containers ask for. */
 final class PodLevelResources {

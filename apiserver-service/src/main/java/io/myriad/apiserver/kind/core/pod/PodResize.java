@@ -1,17 +1,17 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.TreeComparison;
 import java.util.ArrayList;
 import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.TreeComparison;
 
 /**
  * The {@code resize} subresource: applies changes to the CPU and memory of containers and of the pod to the old spec,

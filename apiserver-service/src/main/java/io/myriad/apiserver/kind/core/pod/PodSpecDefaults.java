@@ -1,9 +1,10 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.apiserver.kind.core.volume.VolumeSourceDefaults;
-import io.myriad.apiserver.kind.strategy.Defaults;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.apiserver.kind.core.volume.VolumeSourceDefaults;
+import io.myriad.apiserver.kind.strategy.Defaults;
 
 /** Defaults of pod specs, in pods and in templates. */
 public final class PodSpecDefaults {

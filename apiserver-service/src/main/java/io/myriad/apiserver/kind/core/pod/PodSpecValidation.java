@@ -1,5 +1,9 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
@@ -7,10 +11,6 @@ import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-
 
 /** Validates pod specs, in pods and in templates. Containers, volumes and scheduling have separate classes. */
 public final class PodSpecValidation {

@@ -1,16 +1,16 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Addresses;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Addresses;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates updates of a pod's status. */
 final class PodStatusValidation {

@@ -1,11 +1,5 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Timestamps;
-import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
-import io.myriad.apiserver.kind.strategy.Strategy;
-import io.myriad.apiserver.kind.validation.Check;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,11 +7,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Timestamps;
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.strategy.DisabledFields;
+import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** The strategy of pods. */
 public final class PodStrategy implements Strategy {

@@ -1,21 +1,21 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
 import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
-import tools.jackson.databind.node.ObjectNode;
-
-
 
 /** Validates what an update changes in a pod's spec. */
 final class PodUpdateValidation {

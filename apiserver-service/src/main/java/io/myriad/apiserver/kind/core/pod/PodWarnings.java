@@ -1,18 +1,18 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.core.volume.VolumeWarnings;
-import io.myriad.apiserver.kind.validation.AddressWarnings;
-import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.core.volume.VolumeWarnings;
+import io.myriad.apiserver.kind.validation.AddressWarnings;
+import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 
 /** Warnings for valid pod specs that use deprecated or questionable fields. */
 public final class PodWarnings {

@@ -1,12 +1,12 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.validation.Check;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-
-
 
 /** Validates the probes and the lifecycle hooks of containers. */
 public final class ProbeValidation {

@@ -1,16 +1,16 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.certificates.CertificateStrategies;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-
 
 /** Validates projected volumes. */
 final class ProjectedVolumeValidation {

@@ -1,12 +1,12 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.value.Quantity;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashMap;
 import java.util.Map;
+
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.value.Quantity;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Determines the quality of service class of a pod from its resource requests and limits. */
 final class QualityOfService {

@@ -1,14 +1,14 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.LabelValidation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
 
 /** Validates the scheduling constraints of pods: node selectors, affinity, topology spread, and gates. */
 public final class SchedulingValidation {

@@ -1,9 +1,10 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the kernel parameters (sysctls) of pods. */
 final class SysctlValidation {

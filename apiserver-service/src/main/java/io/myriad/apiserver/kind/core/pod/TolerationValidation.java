@@ -1,13 +1,13 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.ArrayList;
 import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Tolerations of pods. */
 public final class TolerationValidation {

@@ -1,5 +1,8 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
@@ -7,9 +10,6 @@ import io.myriad.apiserver.kind.core.volume.ClaimValidation;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import java.util.HashSet;
-import java.util.Set;
-
 
 /** Validates the volumes of pods. */
 final class VolumeValidation {

@@ -1,13 +1,13 @@
 package io.myriad.apiserver.kind.core.pod;
 
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+
 import tools.jackson.databind.JsonNode;
 
-
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the Windows options of pods and containers. */
 final class WindowsValidation {

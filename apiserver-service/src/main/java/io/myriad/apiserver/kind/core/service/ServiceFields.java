@@ -1,16 +1,17 @@
 package io.myriad.apiserver.kind.core.service;
 
-import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.validation.TreeComparison;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.apiserver.kind.strategy.Defaults;
+import io.myriad.apiserver.kind.validation.TreeComparison;
 
 /**
  * Dependencies between the fields of a service: allocated values are kept when an update omits them, {@code

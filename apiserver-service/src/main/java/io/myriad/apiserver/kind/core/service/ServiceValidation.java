@@ -1,20 +1,20 @@
 package io.myriad.apiserver.kind.core.service;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Addresses;
-import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.LabelValidation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Addresses;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
 
 /** Validates services and their updates. */
 public final class ServiceValidation {

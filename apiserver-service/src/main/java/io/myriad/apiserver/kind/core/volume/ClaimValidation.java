@@ -1,13 +1,13 @@
 package io.myriad.apiserver.kind.core.volume;
 
+import java.util.List;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.TreeComparison;
-import java.util.List;
-
 
 /** Validates the spec of persistent volume claims and claim templates. */
 public final class ClaimValidation {

@@ -1,12 +1,13 @@
 package io.myriad.apiserver.kind.core.volume;
 
-import io.myriad.apiserver.kind.strategy.Defaults;
 import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
+import io.myriad.apiserver.kind.strategy.Defaults;
 
 /** Defaults of volume sources that pods and persistent volumes share: a table. */
 public final class VolumeSourceDefaults {

@@ -1,15 +1,15 @@
 package io.myriad.apiserver.kind.core.volume;
 
-import io.myriad.api.FieldError;
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+
 import org.jspecify.annotations.Nullable;
 
-
+import io.myriad.api.FieldError;
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the volume sources that pods and persistent volumes have in common. */
 public final class VolumeSourceValidation {

@@ -1,12 +1,13 @@
 package io.myriad.apiserver.kind.core.volume;
 
-import io.myriad.apiserver.kind.validation.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.apiserver.kind.validation.Check;
 
 /** Warnings for volumes of deprecated types, and for files that cover each other. */
 public final class VolumeWarnings {
