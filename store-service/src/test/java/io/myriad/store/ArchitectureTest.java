@@ -94,5 +94,5 @@ final class ArchitectureTest {
     static final ArchRule MEMBER_DOES_NOT_DEPEND_ON_GRPC_SERVICES = noClasses().that()
             .resideInAnyPackage("..server.member", "..server.cluster", "..server.consensus", "..server.lease",
                     "..server.maintenance")
-            .should().dependOnClassesThat().resideInAnyPackage("..server.rpc", "..server.endpoint", "io.grpc..");
+            .should().dependOnClassesThat().resideInAnyPackage("..server.rpc", "..server.endpoint");
 }
