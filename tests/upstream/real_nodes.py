@@ -256,7 +256,7 @@ class Cluster:
         return self.tokens("create", "--print-join-command").splitlines()[-1].split()
 
     def join(self) -> None:
-        """All machines join, and get a network for their pods, kube-proxy and CoreDNS as docs/operations.md says."""
+        """All machines join, and get a network for their pods, kube-proxy and CoreDNS as docs/real-nodes.md says."""
         command = self.token()
         for machine in self.newcomers:
             machine.kubeadm(*command[1:])
