@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * @param detail the message, without the path
  */
 public record FieldError(Type type, String field, String detail) {
-    /** The kinds of field errors and the reasons that clients see, as apimachinery's {@code field.ErrorType}. */
+    /** The types of field errors and their reasons, as in apimachinery's {@code field.ErrorType}. */
     public enum Type {
         NOT_FOUND("FieldValueNotFound"),
         REQUIRED("FieldValueRequired"),
@@ -32,7 +32,7 @@ public record FieldError(Type type, String field, String detail) {
             this.reason = reason;
         }
 
-        /** The reason in {@code details.causes}. */
+        /** Returns the reason for {@code details.causes} of a Status. */
         public String reason() {
             return reason;
         }
@@ -42,7 +42,7 @@ public record FieldError(Type type, String field, String detail) {
         return new FieldError(Type.REQUIRED, field, detail.isEmpty() ? "Required value" : "Required value: " + detail);
     }
 
-    /** @param value a text is shown in quotes, anything else as it prints */
+    /** @param value the invalid value; strings are quoted in the message */
     public static FieldError invalid(String field, Object value, String detail) {
         return new FieldError(Type.INVALID, field, "Invalid value: " + shown(value) + ": " + detail);
     }
@@ -63,7 +63,7 @@ public record FieldError(Type type, String field, String detail) {
         return new FieldError(Type.FORBIDDEN, field, "Forbidden: " + detail);
     }
 
-    /** @param supported shown in its order if it has one, else sorted */
+    /** @param supported the supported values; listed in their own order if they have one, otherwise sorted */
     public static FieldError notSupported(String field, Object value, Iterable<String> supported) {
         StringBuilder list = new StringBuilder();
         boolean unordered = supported instanceof Set && !(supported instanceof SequencedCollection);
@@ -86,7 +86,7 @@ public record FieldError(Type type, String field, String detail) {
         return new FieldError(Type.INTERNAL, field, "Internal error: " + detail);
     }
 
-    /** Texts in quotes, with escapes; numbers, and structures in their JSON form, as they are. */
+    /** Formats a value for a message: strings quoted and escaped, numbers as they are, and structures as JSON. */
     private static String shown(Object value) {
         if (!(value instanceof CharSequence text)) {
             return value.toString();

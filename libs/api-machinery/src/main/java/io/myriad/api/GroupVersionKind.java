@@ -13,7 +13,7 @@ public record GroupVersionKind(String group, String version, String kind) {
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** The kind that an object's {@code apiVersion} and {@code kind} name. */
+    /** Parses an object's {@code apiVersion} and {@code kind}. */
     public static GroupVersionKind of(String apiVersion, String kind) {
         int slash = apiVersion.indexOf('/');
         return slash < 0

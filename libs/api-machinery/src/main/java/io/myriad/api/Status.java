@@ -5,40 +5,40 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a failed request, as in the API's {@code Status} object.
+ * The result of a failed request, as in {@code metav1.Status}.
  *
  * @param code the HTTP status code, usually the reason's
  * @param reason the machine-readable reason
- * @param message the sentence for people
- * @param details what the failure is about, or null
- * @param continueToken where a list whose version is gone can go on, as {@code metadata.continue} carries it; usually
- *        empty
+ * @param message the human-readable message
+ * @param details the affected object and the causes, or null
+ * @param continueToken the {@code metadata.continue} token for resuming a list whose resourceVersion has expired;
+ *         usually empty
  */
 public record Status(int code, StatusReason reason, String message, @Nullable Details details, String continueToken) {
-    /** A failure without a continue token. */
+    /** Creates a Status without a continue token. */
     public Status(int code, StatusReason reason, String message, @Nullable Details details) {
         this(code, reason, message, details, "");
     }
 
     /**
-     * What a failure is about.
+     * The details of a failure, as in {@code metav1.StatusDetails}.
      *
      * @param name the object's name, or empty
      * @param group its API group, or empty
-     * @param kind its kind or resource, as upstream fills it in, or empty
-     * @param uid its uid, or empty
-     * @param causes one entry for each thing that is wrong
-     * @param retryAfterSeconds seconds to wait before the next try, 0 for none
+     * @param kind its kind or resource, whichever upstream reports, or empty
+     * @param uid its UID, or empty
+     * @param causes the individual errors
+     * @param retryAfterSeconds seconds to wait before retrying; 0 if unset
      */
     public record Details(String name, String group, String kind, String uid, List<Cause> causes,
             int retryAfterSeconds) {}
 
     /**
-     * One cause.
+     * One cause of a failure, as in {@code metav1.StatusCause}.
      *
      * @param reason such as {@code FieldValueInvalid}
-     * @param message the sentence for people
-     * @param field the path in the object, or empty
+     * @param message the human-readable message
+     * @param field the path of the field, or empty
      */
     public record Cause(String reason, String message, String field) {}
 
@@ -73,7 +73,7 @@ public record Status(int code, StatusReason reason, String message, @Nullable De
         return of(StatusReason.INTERNAL_ERROR, "Internal error occurred: " + message);
     }
 
-    /** 422 for an object, with a cause for each error. {@code errors} is not empty. */
+    /** Returns a 422 Invalid status with one cause per field error. {@code errors} must not be empty. */
     public static Status invalid(GroupVersionKind kind, String name, List<FieldError> errors) {
         List<Cause> causes = errors.stream()
                 .map(error -> new Cause(error.type().reason(), error.detail(), error.field())).toList();

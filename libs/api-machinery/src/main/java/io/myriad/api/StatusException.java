@@ -14,7 +14,7 @@ public final class StatusException extends RuntimeException {
         this.status = status;
     }
 
-    /** The answer. */
+    /** Returns the Status to respond with. */
     public Status status() {
         return status;
     }

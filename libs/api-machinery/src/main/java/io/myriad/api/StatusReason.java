@@ -1,6 +1,6 @@
 package io.myriad.api;
 
-/** Why a request failed, with the HTTP code that goes with it; names and codes as apimachinery's {@code StatusReason}. */
+/** The machine-readable reason of a failure and its HTTP status code, as in apimachinery's {@code StatusReason}. */
 public enum StatusReason {
     UNKNOWN("", 500),
     UNAUTHORIZED("Unauthorized", 401),
@@ -31,7 +31,7 @@ public enum StatusReason {
         this.code = code;
     }
 
-    /** The reason as the wire has it. */
+    /** Returns the reason's name in the API, such as {@code NotFound}. */
     public String text() {
         return text;
     }

@@ -72,8 +72,8 @@ final class PeerRpcClient implements RpcClient {
     }
 
     /**
-     * JRaft calls this only to ping a member that it has no connection to, and holds the node's lock meanwhile. It must
-     * not block, or an election would wait for a dead member.
+     * Always fails. JRaft calls this only to ping a member that it has no connection to, and holds the node's lock
+     * meanwhile, so blocking would make an election wait for a dead member.
      */
     @Override
     public Object invokeSync(Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)

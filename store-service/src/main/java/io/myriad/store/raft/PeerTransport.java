@@ -235,7 +235,9 @@ public final class PeerTransport implements AutoCloseable {
         }
     }
 
-    /** Returns the connection to a member, or null if there is none. With {@code create}, it then starts connecting. */
+    /**
+     * Returns the connection to a member, or null if there is none. With {@code connect}, it then starts connecting.
+     */
     @Nullable
     PeerConnection connection(Endpoint endpoint, boolean connect) {
         ChannelFuture future = outgoing.get(endpoint);

@@ -22,7 +22,10 @@ final class CanonicalForm {
 
     private CanonicalForm() {}
 
-    /** The canonical form: {@code object} itself when it has that already, else a copy that shares what fits. */
+    /**
+     * Returns the canonical form: {@code object} itself if it is already canonical, otherwise a copy that shares its
+     * unchanged parts.
+     */
     static ObjectNode of(ObjectNode object, ObjectType type) {
         if (type.protoName() == null) {
             return object;
@@ -50,7 +53,7 @@ final class CanonicalForm {
         return copy == null ? object : copy;
     }
 
-    /** What a structure of this type is before anything was set. */
+    /** Returns the canonical zero value of a struct type. */
     static ObjectNode empty(ObjectType type) {
         return of(NODES.objectNode(), type);
     }
@@ -115,7 +118,7 @@ final class CanonicalForm {
         return copy == null ? object : copy;
     }
 
-    /** Whether {@code omitempty} leaves the value out; structures are never empty. */
+    /** Whether {@code omitempty} omits the value. Structs are never omitted. */
     private static boolean isEmpty(Shape shape, JsonNode value) {
         return switch (shape) {
             case Shape.Scalar scalar -> value.isString()

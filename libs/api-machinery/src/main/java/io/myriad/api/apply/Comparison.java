@@ -25,26 +25,26 @@ import io.myriad.api.value.JsonValues;
 record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /**
-     * Compares two objects of a type.
+     * Compares two objects of the same type.
      *
-     * @throws UntypedException when elements of a list cannot be told apart
+     * @throws UntypedException if an element of an associative list has no valid key
      */
     static Comparison of(ObjectNode before, ObjectNode after, ObjectType type) {
         Change change = compare(new Shape.Structure(type), before, after);
         return new Comparison(change.added, change.modified, change.removed);
     }
 
-    /** The same without these fields and what is below them. */
+    /** Returns this comparison without the given fields and their children. */
     Comparison without(FieldSet fields) {
         return new Comparison(added.without(fields), modified.without(fields), removed.without(fields));
     }
 
-    /** What happened to a value itself. */
+    /** How a value itself has changed, regardless of its children. */
     private enum Self {
         SAME, ADDED, MODIFIED, REMOVED
     }
 
-    /** What happened to a value and below it. */
+    /** The change of a value and of the paths below it. */
     private record Change(Self self, FieldSet added, FieldSet modified, FieldSet removed) {
         static final Change NONE = ofLeaf(Self.SAME);
         static final Change ADDED = ofLeaf(Self.ADDED);
@@ -60,7 +60,7 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    /** Collects what happened to the parts of a value. */
+    /** Collects the changes of a value's children. */
     private static final class Parts {
         private FieldSet.@Nullable Builder added;
         private FieldSet.@Nullable Builder modified;
@@ -99,7 +99,7 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    /** Compares two values of which one may be absent. */
+    /** Compares two values, one of which may be absent. */
     private static Change compare(Shape shape, @Nullable JsonNode before, @Nullable JsonNode after) {
         if (before == after) {
             return Change.NONE;
@@ -194,7 +194,7 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return index;
     }
 
-    /** Elements that cannot be told apart are owned together, as a whole. */
+    /** Compares the list elements that have one key. Duplicates of a key are owned together as one atomic value. */
     private static Change compareItem(Shape element, List<JsonNode> before, List<JsonNode> after) {
         if (before.size() <= 1 && after.size() <= 1) {
             return compare(element, before.isEmpty() ? null : before.getFirst(),
@@ -211,7 +211,8 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         Change change = gathered
                 ? compare(element, single.getFirst(), null)
                 : compare(element, null, single.getFirst());
-        // Between owned by parts and owned as a whole: who made the change owns the element itself either way.
+        // The element changed between unique and duplicated. In both directions the writer becomes the owner of the
+        // element itself.
         return new Change(Self.ADDED, change.added, change.modified, change.removed);
     }
 

@@ -12,21 +12,21 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A set of paths into an object: what one manager owns. A tree, written as {@code fieldsV1}; a path is a member when the
- * set says so, which its parents need not be. For example
+ * A set of field paths, such as the fields that one manager owns. It is a tree, serialized as {@code fieldsV1}. A path
+ * can be a member although its parents are not. For example
  *
  * <pre>
  * {"f:spec": {"f:replicas": {}, "f:template": {".": {}, "f:name": {}}}}
  * </pre>
  *
- * has the members {@code .spec.replicas}, {@code .spec.template} and {@code .spec.template.name}, but not {@code .spec}.
+ * has the members {@code .spec.replicas}, {@code .spec.template} and {@code .spec.template.name}, but not
+ * {@code .spec}.
  *
- * <p>
- * Immutable. Each level is three arrays sorted by path element, so that the operations are linear merges that share
- * what they do not change. The model is that of structured-merge-diff's {@code fieldpath.Set}.
+ * <p>Immutable. Each level consists of three arrays sorted by path element, so that set operations are linear merges
+ * that share unchanged subtrees. The model is that of structured-merge-diff's {@code fieldpath.Set}.
  */
 public final class FieldSet {
-    /** The set without members. */
+    /** The empty set. */
     public static final FieldSet EMPTY = new FieldSet(new PathElement[0], new boolean[0], new FieldSet[0]);
 
     private final PathElement[] elements;
@@ -39,7 +39,7 @@ public final class FieldSet {
         this.children = children;
     }
 
-    /** The set whose one member is the path through fields of these names. */
+    /** Returns a set with a single path, given as field names. */
     public static FieldSet ofPath(String... names) {
         FieldSet set = EMPTY;
         for (int i = names.length - 1; i >= 0; i--) {
@@ -48,12 +48,12 @@ public final class FieldSet {
         return set;
     }
 
-    /** The set of these paths, which have dots between their names: {@code status.conditions}. */
+    /** Returns a set of dot-separated paths, such as {@code status.conditions}. */
     public static FieldSet ofPaths(Collection<String> paths) {
         return paths.stream().map(path -> ofPath(path.split("\\."))).reduce(EMPTY, FieldSet::union);
     }
 
-    /** The set of these top-level fields. */
+    /** Returns a set of top-level fields. */
     public static FieldSet ofFields(Collection<String> names) {
         Builder builder = new Builder();
         names.stream().distinct().forEach(name -> builder.add(new PathElement.Name(name), true, EMPTY));
@@ -61,9 +61,9 @@ public final class FieldSet {
     }
 
     /**
-     * Reads {@code fieldsV1}. Steps of an unknown kind are dropped.
+     * Parses {@code fieldsV1}. Path elements of an unknown type are dropped.
      *
-     * @throws IllegalArgumentException when it is malformed
+     * @throws IllegalArgumentException if it is malformed
      */
     public static FieldSet parse(JsonNode fieldsV1) {
         Parsed parsed = parseLevel(fieldsV1);
@@ -93,7 +93,7 @@ public final class FieldSet {
         return new Parsed(member || children.isEmpty(), children);
     }
 
-    /** The set as {@code fieldsV1}, sorted. */
+    /** Serializes the set as {@code fieldsV1}, with sorted keys. */
     public ObjectNode toJson() {
         return toJson(false);
     }
@@ -109,10 +109,9 @@ public final class FieldSet {
         return json;
     }
 
-    /** Whether there is no member. */
     public boolean isEmpty() { return elements.length == 0; }
 
-    /** How many members there are. */
+    /** Returns the number of members at all levels. */
     public int size() {
         int size = 0;
         for (int i = 0; i < elements.length; i++) {
@@ -121,7 +120,7 @@ public final class FieldSet {
         return size;
     }
 
-    /** Whether the path through fields of these names is a member. */
+    /** Whether a path, given as field names, is a member. */
     public boolean has(String... names) {
         FieldSet set = this;
         for (int i = 0; i < names.length; i++) {
@@ -142,7 +141,7 @@ public final class FieldSet {
         return index >= 0 && members[index];
     }
 
-    /** The members below an element, as paths from there. */
+    /** Returns the members below a path element, relative to that element. */
     FieldSet below(PathElement element) {
         int index = indexOf(element);
         return index < 0 ? EMPTY : children[index];
@@ -152,7 +151,7 @@ public final class FieldSet {
         return Arrays.binarySearch(elements, element);
     }
 
-    /** Called for each level of a set. */
+    /** Visits the path elements at one level of a set. */
     interface Visitor {
         void visit(PathElement element, boolean member, FieldSet below);
     }
@@ -163,12 +162,12 @@ public final class FieldSet {
         }
     }
 
-    /** Looks at an element and the members below it. */
+    /** A predicate on a path element and the members below it. */
     interface Test {
         boolean holds(PathElement element, FieldSet below);
     }
 
-    /** Whether something holds for all elements of this level. */
+    /** Whether the predicate holds for all path elements at this level. */
     boolean all(Test test) {
         for (int i = 0; i < elements.length; i++) {
             if (!test.holds(elements[i], children[i])) {
@@ -178,7 +177,10 @@ public final class FieldSet {
         return true;
     }
 
-    /** Every member as messages show it, such as {@code .spec.containers[name="a"].image}; parents before children. */
+    /**
+     * Formats every member for messages, such as {@code .spec.containers[name="a"].image}. Parents come before
+     * children.
+     */
     public List<String> paths() {
         List<String> paths = new ArrayList<>();
         collectPaths("", paths);
@@ -202,22 +204,23 @@ public final class FieldSet {
         UNION, INTERSECTION, DIFFERENCE, DEEP_DIFFERENCE
     }
 
-    /** The members of either set. */
     public FieldSet union(FieldSet other) {
         return other.isEmpty() ? this : isEmpty() ? other : combine(other, Operation.UNION);
     }
 
-    /** The members of both sets. */
     public FieldSet intersection(FieldSet other) {
         return isEmpty() || other.isEmpty() ? EMPTY : combine(other, Operation.INTERSECTION);
     }
 
-    /** The members of this set that the other one does not have. */
+    /** Returns the members of this set that are not in the other set. */
     public FieldSet difference(FieldSet other) {
         return isEmpty() || other.isEmpty() ? this : combine(other, Operation.DIFFERENCE);
     }
 
-    /** The members of this set that are neither members of the other one nor below one of its members. */
+    /**
+     * Returns the recursive difference: the members of this set that are neither in the other set nor below one of its
+     * members.
+     */
     public FieldSet without(FieldSet other) {
         return isEmpty() || other.isEmpty() ? this : combine(other, Operation.DEEP_DIFFERENCE);
     }
@@ -280,7 +283,7 @@ public final class FieldSet {
         return paths().toString();
     }
 
-    /** Collects one level of a set. */
+    /** Builds one level of a set. */
     static final class Builder {
         private record Entry(PathElement element, boolean member, FieldSet children) {}
 

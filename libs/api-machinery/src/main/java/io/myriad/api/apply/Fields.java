@@ -10,15 +10,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
-/** The fields that an object mentions, and whether it may mention them. */
+/** Computes the field set of an applied configuration, and validates the configuration against its type. */
 final class Fields {
     private Fields() {}
 
     /**
-     * Every leaf, every element of a list and every key of a map that the object mentions: what who applies it will
-     * own.
+     * Returns the fields that a manager owns by applying the object: all its leaves, list elements and map keys.
      *
-     * @throws UntypedException when elements of a list cannot be told apart
+     * @throws UntypedException if an element of an associative list has no valid key
      */
     static FieldSet of(ObjectNode object, ObjectType type) {
         return below(new Shape.Structure(type), object);
@@ -70,9 +69,10 @@ final class Fields {
     }
 
     /**
-     * Demands that a configuration fits its type: no unknown fields, no element twice, values of the right kinds.
+     * Validates a configuration against its type: no unknown fields, no duplicate elements, and values of the right
+     * types.
      *
-     * @throws UntypedException naming the first place that does not
+     * @throws UntypedException with the path of the first violation
      */
     static void check(ObjectNode configuration, ObjectType type) {
         check(new Shape.Structure(type), configuration);
@@ -106,7 +106,7 @@ final class Fields {
         }
     }
 
-    /** The type as upstream's language calls it. */
+    /** Returns the Go type name of a value, for error messages. */
     private static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT -> "map[string]interface {}";

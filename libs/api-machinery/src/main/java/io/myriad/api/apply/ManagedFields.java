@@ -15,16 +15,16 @@ import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
 
 /**
- * Maintains {@code metadata.managedFields} on create, update and patch: which manager owns which fields, in which
+ * Maintains {@code metadata.managedFields} on create, update and patch: which manager owns which fields, in which API
  * version, and since when. The rules are those of apimachinery's {@code managedfields}.
  */
 public final class ManagedFields {
-    /** The longest name of a manager, in bytes. */
+    /** Maximum length of a field manager's name, in bytes. */
     public static final int MAX_MANAGER_BYTES = 128;
 
     private static final String FIELD = "managedFields";
 
-    /** Fields that belong to the object itself: nobody owns them. */
+    /** Fields that identify the object and are never owned by a manager. */
     static final FieldSet NEVER_OWNED = FieldSet.ofFields(List.of("apiVersion", "kind", "metadata"))
             .union(FieldSet.ofPath("metadata", "name")).union(FieldSet.ofPath("metadata", "namespace"))
             .union(FieldSet.ofPath("metadata", "creationTimestamp")).union(FieldSet.ofPath("metadata", "selfLink"))
@@ -35,8 +35,8 @@ public final class ManagedFields {
     private ManagedFields() {}
 
     /**
-     * The manager's name: the request's {@code fieldManager}, else what its User-Agent header has before the first
-     * slash, printable characters only, cut to {@link #MAX_MANAGER_BYTES}.
+     * Returns the field manager of a request: its {@code fieldManager} parameter, or else the printable characters of
+     * its User-Agent up to the first slash, truncated to {@link #MAX_MANAGER_BYTES}.
      */
     public static String managerName(String fieldManager, String userAgent) {
         if (!fieldManager.isEmpty()) {
@@ -60,7 +60,7 @@ public final class ManagedFields {
         return name.toString();
     }
 
-    /** What is wrong with the name of a field manager that was sent as {@code field}. */
+    /** Validates a field manager's name; {@code field} is the path for errors. */
     public static List<FieldError> validateManagerName(String fieldManager, String field) {
         List<FieldError> errors = new ArrayList<>();
         if (fieldManager.getBytes(StandardCharsets.UTF_8).length > MAX_MANAGER_BYTES) {
@@ -89,8 +89,8 @@ public final class ManagedFields {
     }
 
     /**
-     * Why {@code metadata.managedFields} is invalid, or null when it is valid. Entries that admission made invalid are
-     * to be put back to what they were before.
+     * Returns the reason why {@code metadata.managedFields} is invalid, or null if it is valid. If admission has made
+     * the entries invalid, the caller must restore the previous ones.
      */
     public static @Nullable String problem(ObjectNode object) {
         try {
@@ -102,15 +102,15 @@ public final class ManagedFields {
     }
 
     /**
-     * Sets {@code metadata.managedFields} of an object that was created, updated or patched, once its defaults are set.
-     * What the client sent there counts only when it is valid and this is the main resource; an empty list, or one empty
-     * entry, ends the tracking.
+     * Updates {@code metadata.managedFields} after a create, update or patch. It must be called after defaulting.
+     * Entries sent by the client are used only if they are valid and the request is for the main resource; an empty
+     * list, or a single empty entry, clears the managed fields.
      *
-     * @param live the stored object, or null on create; not changed
-     * @param object the object as it will be stored; its managed fields are replaced
-     * @param type the type of both
-     * @param writer who writes
-     * @param versions the other versions of the kind
+     * @param live the stored object, or null on create; not modified
+     * @param object the object to store; its managed fields are replaced
+     * @param type the type of both objects
+     * @param writer the field manager of the request
+     * @param versions converts objects to other versions of the kind
      */
     public static void update(@Nullable ObjectNode live, ObjectNode object, ObjectType type, Writer writer,
             Versions versions) {
@@ -128,7 +128,7 @@ public final class ManagedFields {
             track(managers, withoutManagedFields(live, type), object, type, writer, versions);
             set(object, managers);
         } catch (UntypedException cannotBeTracked) {
-            // Ownership is bookkeeping: an object that it cannot follow is still written, with the old entries.
+            // A failure to track ownership must not fail the write: keep the old entries.
             if (stored != null) {
                 metadata.set(FIELD, stored);
             }
@@ -157,7 +157,7 @@ public final class ManagedFields {
         }
     }
 
-    /** Gives the writer what it changed from {@code live} to {@code object}. */
+    /** Makes the writer the owner of the fields that differ between {@code live} and {@code object}. */
     static void track(Managers managers, ObjectNode live, ObjectNode object, ObjectType type, Writer writer,
             Versions versions) {
         String apiVersion = writer.apiVersion();
@@ -176,7 +176,10 @@ public final class ManagedFields {
         managers.limitUpdaters();
     }
 
-    /** The canonical form of a stored object, without its managed fields; of an empty one when there is none. */
+    /**
+     * Returns the canonical form of a stored object without its managed fields, or of an empty object if {@code live}
+     * is null.
+     */
     static ObjectNode withoutManagedFields(@Nullable ObjectNode live, ObjectType type) {
         if (live == null) {
             return CanonicalForm.empty(type);
@@ -202,12 +205,12 @@ public final class ManagedFields {
     }
 
     /**
-     * Puts the times of managed fields back when they are all that a write would change, so that it changes nothing. To
-     * be called last, when the object is as it would be stored.
+     * Restores the timestamps in the managed fields if they are the only change, so that the write becomes a no-op. It
+     * must be called last, on the object to store.
      *
-     * @param stored the stored object; not changed
+     * @param stored the stored object; not modified
      * @param object the object that would replace it
-     * @param type the type of both
+     * @param type the type of both objects
      */
     public static void keepTimes(ObjectNode stored, ObjectNode object, ObjectType type) {
         JsonNode old = stored.path("metadata").path(FIELD);
@@ -220,7 +223,7 @@ public final class ManagedFields {
                 return;
             }
         }
-        // Most writes that change what their manager owns already change the status, which is quickly compared.
+        // Compare the status first: it is cheap, and most writes that get here change it.
         if (JsonValues.equal(statusOf(stored, type), statusOf(object, type))
                 && JsonValues.equal(withoutManagedFields(stored, type), withoutManagedFields(object, type))
                 && object.get("metadata") instanceof ObjectNode metadata) {

@@ -15,15 +15,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The decoded {@code metadata.managedFields} of an object. Not thread-safe. */
 final class Managers {
-    /** How many managers that updated may be told apart; what older ones own is put together. */
+    /** Maximum number of managers with operation Update. The oldest entries beyond it are merged. */
     static final int MAX_UPDATERS = 10;
     private static final String OLD_UPDATERS = "ancient-changes";
     private static final String APPLY = "Apply";
     private static final String UPDATE = "Update";
 
     /**
-     * What makes a manager: a name owns separately by update and by apply, and by subresource; by update also by
-     * version.
+     * The identity of a managed fields entry: manager name, operation (Apply or Update), subresource and, for Update,
+     * the API version.
      */
     record Id(String manager, boolean applied, String apiVersion, String subresource) {
         static Id updater(Writer writer) {
@@ -35,7 +35,7 @@ final class Managers {
             return new Id(writer.manager().isEmpty() ? "unknown" : writer.manager(), true, "", writer.subresource());
         }
 
-        /** The manager as conflicts name it. */
+        /** Formats the manager for conflict messages. */
         String text() {
             return '"' + manager + '"' + (subresource.isEmpty() ? "" : " with subresource \"" + subresource + '"')
                     + (applied ? "" : " using " + apiVersion);
@@ -43,12 +43,13 @@ final class Managers {
     }
 
     /**
-     * What a manager owns.
+     * The fields that a manager owns.
      *
-     * @param fields what it owns
-     * @param apiVersion the version that the fields are of
-     * @param time when it last changed something, as the wire has it; null when unknown
-     * @param written the fields as {@code fieldsV1}, where they have been read from this server's own writing; not changed
+     * @param fields the owned fields
+     * @param apiVersion the API version that the field paths refer to
+     * @param time the manager's last change as an RFC 3339 timestamp; null if unknown
+     * @param written the original {@code fieldsV1} if it came from a stored object, so that it need not be encoded
+     *         again; not modified
      */
     record Owned(FieldSet fields, String apiVersion, @Nullable String time, @Nullable JsonNode written) {
         Owned(FieldSet fields, String apiVersion, @Nullable String time) {
@@ -75,8 +76,8 @@ final class Managers {
     /**
      * Decodes {@code metadata.managedFields}.
      *
-     * @param stored whether a server has written them, and not a client
-     * @throws IllegalArgumentException when an entry is invalid, saying why
+     * @param stored whether the entries come from a stored object and not from a client
+     * @throws IllegalArgumentException with the reason, if an entry is invalid
      */
     static Managers decode(@Nullable JsonNode entries, boolean stored) {
         Managers managers = new Managers();
@@ -111,7 +112,7 @@ final class Managers {
         return managers;
     }
 
-    /** The managers as {@code metadata.managedFields}: appliers first, then by time and name. */
+    /** Encodes the managers as {@code metadata.managedFields}: Apply entries first, then by time and name. */
     ArrayNode encode() {
         List<Map.Entry<Id, Owned>> sorted = new ArrayList<>(owners.entrySet());
         sorted.sort(Comparator.comparing((Map.Entry<Id, Owned> entry) -> !entry.getKey().applied)
@@ -136,12 +137,12 @@ final class Managers {
         return entries;
     }
 
-    /** Times are written in one form only, in which order of text is order of time. */
+    /** Returns the timestamp as a sort key. Timestamps have a fixed format, so they sort as strings. */
     private static String sortableTime(Owned owned) {
         return owned.time == null ? "" : owned.time;
     }
 
-    /** Puts together what the oldest updaters of a version own until there are at most {@link #MAX_UPDATERS}. */
+    /** Merges the oldest Update entries of each API version until at most {@link #MAX_UPDATERS} remain. */
     void limitUpdaters() {
         List<Id> updaters = new ArrayList<>();
         for (Id id : owners.keySet()) {

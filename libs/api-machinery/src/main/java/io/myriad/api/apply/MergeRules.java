@@ -14,11 +14,11 @@ import io.myriad.api.schema.Shape;
 final class MergeRules {
     /** How a value is owned. */
     enum Granularity {
-        /** As a whole: plain values and atomic ones. */
+        /** As a whole: scalars, and atomic lists, maps and structs. */
         LEAF,
-        /** Field by field, or key by key. */
+        /** Per struct field or map key. */
         FIELDS,
-        /** Element by element, told apart by keys or by value. */
+        /** Per list element, identified by its key fields or its value. */
         ITEMS
     }
 
@@ -27,9 +27,9 @@ final class MergeRules {
     private MergeRules() {}
 
     /**
-     * How a value is owned.
+     * Returns the granularity at which a value is owned.
      *
-     * @param value decides where the shape permits several types; null counts as an object there
+     * @param value decides if the shape permits several types; null then counts as an object
      */
     static Granularity granularity(Shape shape, JsonNode value) {
         return switch (shape) {
@@ -68,13 +68,13 @@ final class MergeRules {
         };
     }
 
-    /** The shape of a field of a value that is owned by fields. What the type does not know may be anything. */
+    /** Returns the shape of a struct field or map value. Unknown fields can have any shape. */
     static Shape fieldShape(Shape shape, String name) {
         Field field = declaredField(shape, name);
         return field != null ? field.shape() : shape instanceof Shape.MapOf map ? map.value() : ANY;
     }
 
-    /** The field of this name if the shape is a structure that has it; keys of maps are no such fields. */
+    /** Returns the declared field with this name if the shape is a struct; null for unknown fields and map keys. */
     static @Nullable Field declaredField(Shape shape, String name) {
         return shape instanceof Shape.Structure structure ? structure.type().field(name) : null;
     }
@@ -86,9 +86,9 @@ final class MergeRules {
     }
 
     /**
-     * What tells an element of a list apart from the others.
+     * Returns the path element that identifies an element of an associative list.
      *
-     * @throws UntypedException when the element cannot be told apart
+     * @throws UntypedException if the element has no valid key
      */
     static PathElement item(Shape.ListOf list, JsonNode element) {
         if (list.semantics() == Shape.ListSemantics.SET) {

@@ -12,15 +12,15 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.ObjectType;
 
 /**
- * Updates field ownership after a write and detects conflicts: structured-merge-diff's {@code merge.Updater}. Used
+ * Updates field ownership after a write and detects conflicts, like structured-merge-diff's {@code merge.Updater}. Used
  * for one request; modifies managers in place.
  *
- * <p>An update takes ownership of the fields that it adds or changes, and removed fields are owned by nobody. An
- * apply owns the fields of the configuration; changing a field that another manager owns is a conflict unless forced.
- * Fields that the manager applied before but no longer applies are removed if nobody else owns them.
+ * <p>An update takes ownership of the fields that it adds or changes, and removed fields lose all owners. An apply owns
+ * the fields of the configuration; changing a field that another manager owns is a conflict unless forced. Fields that
+ * the manager applied before but no longer applies are removed if no other manager owns them.
  */
 final class Ownership {
-    /** An object, its type and its version. */
+    /** An object with its type and API version. */
     record Versioned(ObjectNode object, ObjectType type, String apiVersion) {}
 
     private final Managers managers;
@@ -33,7 +33,7 @@ final class Ownership {
         this.versions = versions;
     }
 
-    /** Fits what the managers own to the types as they are now. */
+    /** Reconciles the managers' field sets with the current schema, in which fields may have become atomic. */
     void reconcile(Versioned live) {
         managers.owners().replaceAll((id, owned) -> {
             Versioned there = convert(live, owned.apiVersion());
@@ -42,11 +42,11 @@ final class Ownership {
     }
 
     /**
-     * Takes what a write changed from the other managers.
+     * Removes the fields that a write has changed from the other managers.
      *
-     * @param self who applies and so keeps what it has; null for an update
-     * @return what changed, in the request's version
-     * @throws Conflicts when others own it and {@code force} is not set; nothing is taken then
+     * @param self the applying manager, which keeps its fields; null for an update
+     * @return the changes, in the request's API version
+     * @throws Conflicts if other managers own changed fields and {@code force} is false; ownership is then unchanged
      */
     Comparison take(Versioned before, Versioned after, Managers.@Nullable Id self, boolean force) {
         Comparison own = compare(before, after);
@@ -97,7 +97,7 @@ final class Ownership {
         return old == null || now == null ? null : compare(old, now);
     }
 
-    /** The object in a version; null when there is no such version. */
+    /** Converts the object to an API version; returns null if that version does not exist. */
     private @Nullable Versioned convert(Versioned object, String apiVersion) {
         if (object.apiVersion.equals(apiVersion)) {
             return object;
@@ -109,10 +109,10 @@ final class Ownership {
     }
 
     /**
-     * Removes what the applying manager does not apply any more, keeping what others own.
+     * Removes the fields that the manager no longer applies, unless other managers own them.
      *
      * @param merged the object with the configuration merged in
-     * @param last what the manager owned before
+     * @param last the fields that the manager applied before
      */
     Versioned prune(Versioned merged, Managers.Owned last) {
         if (last.fields().isEmpty()) {
@@ -128,13 +128,16 @@ final class Ownership {
         if (comparable == null) {
             return merged;
         }
-        // Only what the manager itself owned may go, whatever else went with it.
+        // Remove only fields that this manager owned, even if pruning dropped others with them.
         FieldSet gone = named(full).difference(named(comparable)).intersection(lastFields);
         Versioned result = convert(remove(full, gone), writer.apiVersion());
         return result == null ? merged : result;
     }
 
-    /** {@code pruned} with what any manager owns put back, version by version, the pruned one first. */
+    /**
+     * Restores the pruned fields that any manager still owns, for each API version in turn, starting with that of
+     * {@code pruned}.
+     */
     private Versioned addBackOwned(Versioned merged, Versioned pruned) {
         Map<String, FieldSet> ownedByVersion = new LinkedHashMap<>();
         ownedByVersion.put(pruned.apiVersion, FieldSet.EMPTY);
@@ -163,7 +166,10 @@ final class Ownership {
         return Trees.withNamedFields(Fields.of(object.object, object.type), object.type);
     }
 
-    /** An apply changes fields that others own. Carries no stack trace: it becomes an answer. */
+    /**
+     * Thrown when an apply changes fields that other managers own. It has no stack trace, because it becomes a
+     * response.
+     */
     static final class Conflicts extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -174,7 +180,7 @@ final class Ownership {
             this.fields = fields;
         }
 
-        /** What each other manager owns of it. */
+        /** Returns the conflicting fields by manager. */
         Map<Managers.Id, FieldSet> fields() {
             return fields;
         }

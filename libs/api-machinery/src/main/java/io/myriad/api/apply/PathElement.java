@@ -17,18 +17,17 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.value.JsonValues;
 
 /**
- * One step from a value to a part of it. Written in {@code fieldsV1} as a letter, a colon and the content: {@code f:spec},
- * <code>k:{"containerPort":80,"protocol":"TCP"}</code>, {@code v:"a"}, {@code i:0}. Steps of the four kinds sort in this
- * order.
+ * One element of a field path. In {@code fieldsV1} it is a letter, a colon and the content: {@code f:spec},
+ * <code>k:{"containerPort":80,"protocol":"TCP"}</code>, {@code v:"a"}, {@code i:0}. The four types sort in this order.
  */
 sealed interface PathElement extends Comparable<PathElement> {
     /** A field of an object or a key of a map. */
     record Name(String name) implements PathElement {}
 
     /**
-     * The element of a keyed list that has these values in its key fields.
+     * The element of a {@code map} list that has these values in its key fields.
      *
-     * @param fields sorted by name; a key field without value and default is left out
+     * @param fields sorted by name; a key field with neither a value nor a default is omitted
      */
     record Key(List<KeyField> fields) implements PathElement {
         public Key {
@@ -38,24 +37,27 @@ sealed interface PathElement extends Comparable<PathElement> {
         }
     }
 
-    /** One key field and its value. Equal numbers are equal values. */
+    /** A key field and its value. Numbers are compared by value, regardless of their node type. */
     record KeyField(String name, JsonNode value) {
         public KeyField {
             value = canonical(value);
         }
     }
 
-    /** The element of a set that has this value. Equal numbers are equal values. */
+    /**
+     * The element of a {@code set} list that has this value. Numbers are compared by value, regardless of their node
+     * type.
+     */
     record Value(JsonNode value) implements PathElement {
         public Value {
             value = canonical(value);
         }
     }
 
-    /** An element by position; the API's sets have none, but clients may send it. */
+    /** A list element by index. The server never produces these, but clients may send them. */
     record Index(int index) implements PathElement {}
 
-    /** Steps with JSON in them. */
+    /** Cache for the path elements that contain JSON. */
     RecentSteps RECENT = new RecentSteps();
 
     private static JsonNode canonical(JsonNode value) {
@@ -65,9 +67,9 @@ sealed interface PathElement extends Comparable<PathElement> {
     }
 
     /**
-     * The step that a key of {@code fieldsV1} stands for, or null when the key is of a kind that is not known.
+     * Parses a key of {@code fieldsV1}; returns null if its type prefix is unknown.
      *
-     * @throws IllegalArgumentException when the text is malformed
+     * @throws IllegalArgumentException if the key is malformed
      */
     static @Nullable PathElement parse(String text) {
         if (text.length() < 2 || text.charAt(1) != ':') {
@@ -102,7 +104,7 @@ sealed interface PathElement extends Comparable<PathElement> {
         return new Key(fields);
     }
 
-    /** The key that stands for this step in {@code fieldsV1}. */
+    /** Serializes this element as a key of {@code fieldsV1}. */
     default String serialized() {
         return switch (this) {
             case Name name -> "f:" + name.name;
@@ -125,7 +127,7 @@ sealed interface PathElement extends Comparable<PathElement> {
         return new String(JsonWriter.write(value), StandardCharsets.UTF_8);
     }
 
-    /** The step as messages show it: {@code .spec}, {@code [containerPort=80,protocol="TCP"]}, {@code [="a"]}. */
+    /** Formats this element for messages: {@code .spec}, {@code [containerPort=80,protocol="TCP"]}, {@code [="a"]}. */
     default String text() {
         return switch (this) {
             case Name name -> "." + name.name;

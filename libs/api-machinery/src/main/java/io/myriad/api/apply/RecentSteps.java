@@ -5,11 +5,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of {@code fieldsV1} that were read or written last, and their texts. A few of them, such as
- * <code>k:{"type":"Ready"}</code>, are in the managed fields of most objects, and JSON in them takes long to parse.
+ * Caches recently parsed and serialized path elements of {@code fieldsV1}. A few, such as
+ * <code>k:{"type":"Ready"}</code>, occur in the managed fields of most objects, and parsing their JSON is slow.
  *
- * <p>A step has one place, where the next one with the same hash replaces it. Safe for threads without locks: entries are
- * immutable, and one that is lost is made again.
+ * <p>The cache is direct-mapped: an entry replaces another with the same hash. Thread-safe without locks: entries are
+ * immutable, and a lost one is recomputed.
  */
 final class RecentSteps {
     private static final int PLACES = 1 << 10;
@@ -20,7 +20,7 @@ final class RecentSteps {
     private final @Nullable Known[] byText = new Known[PLACES];
     private final @Nullable Known[] byStep = new Known[PLACES];
 
-    /** The step of a text. */
+    /** Returns the cached path element for a serialized key, parsing it on a miss. */
     PathElement step(String text, Function<String, PathElement> parser) {
         int place = place(text.hashCode());
         Known known = byText[place];
@@ -34,7 +34,7 @@ final class RecentSteps {
         return step;
     }
 
-    /** The text of a step. */
+    /** Returns the cached serialized form of a path element, computing it on a miss. */
     String text(PathElement step, Function<PathElement, String> writer) {
         int place = place(step.hashCode());
         Known known = byStep[place];

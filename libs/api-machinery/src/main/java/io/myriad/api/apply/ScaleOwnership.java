@@ -8,9 +8,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * Managed fields of the {@code scale} subresource. A Scale stands for one number of its parent, so who owns that number
- * owns {@code .spec.replicas} of the Scale: entries are translated before the Scale is updated or applied and back
- * afterwards. The rules are those of apimachinery's {@code ScaleHandler}.
+ * Managed fields of the {@code scale} subresource. The owners of the parent's replicas field own {@code .spec.replicas}
+ * of the Scale: entries are translated before the Scale is updated or applied, and translated back afterwards. The
+ * rules are those of apimachinery's {@code ScaleHandler}.
  */
 public final class ScaleOwnership {
     private static final String SCALE_VERSION = "autoscaling/v1";
@@ -19,10 +19,11 @@ public final class ScaleOwnership {
     private ScaleOwnership() {}
 
     /**
-     * The managed fields of the Scale.
+     * Derives the managed fields of the Scale from those of its parent.
      *
-     * @param parentEntries the parent's {@code metadata.managedFields}, or null when it has none
-     * @param replicasPaths where each version of the parent keeps the number, such as {@code apps/v1 -> [spec, replicas]}
+     * @param parentEntries the parent's {@code metadata.managedFields}, or null if it has none
+     * @param replicasPaths the path of the replicas field in each version of the parent, such as
+     *         {@code apps/v1 -> [spec, replicas]}
      */
     public static ArrayNode toScale(@Nullable JsonNode parentEntries, Map<String, List<String>> replicasPaths) {
         Managers scale = new Managers();
@@ -37,13 +38,13 @@ public final class ScaleOwnership {
     }
 
     /**
-     * The managed fields of the parent after its Scale was written: who lost the number in the Scale loses it in the
-     * parent, who got it there gets it here.
+     * Returns the parent's managed fields after a write to its Scale. Managers gain or lose the parent's replicas field
+     * as they did in the Scale.
      *
-     * @param parentEntries the parent's {@code metadata.managedFields} before, or null when it had none
-     * @param scaleEntries those of the Scale after the write, or null when it has none
-     * @param parentVersion the parent's version
-     * @param replicasPaths where each version of the parent keeps the number
+     * @param parentEntries the parent's previous {@code metadata.managedFields}, or null if it had none
+     * @param scaleEntries the Scale's managed fields after the write, or null if it has none
+     * @param parentVersion the parent's API version
+     * @param replicasPaths the path of the replicas field in each version of the parent
      */
     public static ArrayNode toParent(@Nullable JsonNode parentEntries, @Nullable JsonNode scaleEntries,
             String parentVersion, Map<String, List<String>> replicasPaths) {

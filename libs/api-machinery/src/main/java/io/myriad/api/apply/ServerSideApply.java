@@ -30,24 +30,25 @@ public final class ServerSideApply {
     private static final String BEFORE_FIRST_APPLY = "before-first-apply";
     private static final String KUBECTL = "kubectl";
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-    /** As much as all annotations of an object may have together. */
+    /** The limit on the total size of an object's annotations. */
     private static final int MAX_ANNOTATION_CHARACTERS = 256 * 1024;
 
     private ServerSideApply() {}
 
     /**
-     * The object after an apply, its managed fields set. It may hold nulls, as configurations do: it has to be read by
-     * type and given its defaults before it is stored. It shares nothing with the arguments.
+     * Applies a configuration and returns the resulting object with its managed fields. The result may contain nulls,
+     * like a configuration, so it must be decoded by type and defaulted before it is stored. It shares no nodes with
+     * the arguments.
      *
-     * @param live the stored object, or null to create one; not changed
-     * @param configuration what is applied, with {@code apiVersion} and {@code kind}; not changed
-     * @param kind the kind that the request's path names
+     * @param live the stored object, or null to create one; not modified
+     * @param configuration the applied configuration, with {@code apiVersion} and {@code kind}; not modified
+     * @param kind the kind of the requested resource
      * @param type the type of both objects
-     * @param writer who applies
-     * @param force whether to take fields from those who own them
-     * @param versions the other versions of the kind
-     * @throws StatusException 400 when the configuration is of another kind or does not fit its type, 409 with a cause for
-     *             each field when others own what would change and {@code force} is not set
+     * @param writer the field manager of the request
+     * @param force whether to take over conflicting fields from other managers
+     * @param versions converts objects to other versions of the kind
+     * @throws StatusException 400 if the configuration is of another kind or does not match its type; 409 with a cause
+     *         for each conflicting field if {@code force} is false
      */
     public static ObjectNode apply(@Nullable ObjectNode live, ObjectNode configuration, GroupVersionKind kind,
             ObjectType type, Writer writer, boolean force, Versions versions) {
@@ -93,7 +94,7 @@ public final class ServerSideApply {
         }
     }
 
-    /** One apply, which may be run again with force. */
+    /** An apply request, which may be retried with force. */
     private record Request(@Nullable ObjectNode stored, ObjectNode configuration, ObjectType type, Writer writer,
             Versions versions) {
 
@@ -176,8 +177,8 @@ public final class ServerSideApply {
     }
 
     /**
-     * The fields that kubectl's client-side apply left as they are: a client that moves on to server-side apply may take them
-     * without force.
+     * Returns the fields in kubectl's last-applied-configuration annotation that are unchanged in the live object. A
+     * client that migrates to server-side apply may take them over without force.
      */
     private static FieldSet lastAppliedFields(ObjectNode live, ObjectType type, String apiVersion) {
         String text = live.path("metadata").path("annotations").path(LAST_APPLIED).asString("");
@@ -194,7 +195,10 @@ public final class ServerSideApply {
         }
     }
 
-    /** Keeps the annotation that client-side apply reads in step, where there is one. */
+    /**
+     * Updates the last-applied-configuration annotation, if the object has one, so that client-side apply keeps
+     * working.
+     */
     private static void updateLastApplied(ObjectNode result, ObjectNode configuration) {
         if (!(result.path("metadata").get("annotations") instanceof ObjectNode annotations)
                 || annotations.path(LAST_APPLIED).asString("").isEmpty()) {
@@ -216,7 +220,7 @@ public final class ServerSideApply {
         ((ObjectNode) result.get("metadata")).set("annotations", changed);
     }
 
-    /** The value with the fields of all objects in order of their names. */
+    /** Returns a copy with the fields of all nested objects sorted by name. */
     private static JsonNode sorted(JsonNode value) {
         if (value instanceof ObjectNode object) {
             ObjectNode sorted = object.objectNode();

@@ -27,10 +27,10 @@ final class Trees {
     private Trees() {}
 
     /**
-     * The object with the configuration merged in: nothing is removed, and where both have a leaf the configuration's
-     * stands. Lists that merge keep the object's order unless the configuration has another one.
+     * Merges a configuration into an object. Nothing is removed, and the configuration wins where both have a leaf.
+     * Merged lists keep the object's order unless the configuration specifies another.
      *
-     * @throws UntypedException when elements of a list cannot be told apart
+     * @throws UntypedException if an element of an associative list has no valid key
      */
     static ObjectNode merge(ObjectNode object, ObjectNode configuration, ObjectType type) {
         return (ObjectNode) merge(new Shape.Structure(type), object, configuration);
@@ -72,14 +72,14 @@ final class Trees {
     }
 
     /**
-     * Weaves the configuration's elements into the object's. Elements that both have follow the configuration's order;
-     * the object's other elements stay behind the one they stood behind.
+     * Merges the elements of an associative list. Shared elements follow the configuration's order; the object's other
+     * elements stay after their previous predecessor.
      */
     private static final class ListMerge {
         private final Shape.ListOf list;
         private final JsonNode object;
         private final JsonNode configuration;
-        /** The object's elements by key; those that are not alone with their key have none to merge with. */
+        /** The object's elements by key. Elements with duplicate keys are not merged. */
         private final Map<PathElement, JsonNode> existing = new LinkedHashMap<>();
         private final Map<PathElement, JsonNode> wanted = new LinkedHashMap<>();
         private final Deque<PathElement> sharedOrder = new ArrayDeque<>();
@@ -149,7 +149,7 @@ final class Trees {
             }
         }
 
-        /** Whether an element of both lists comes later in the configuration than the next shared one. */
+        /** Whether a key is in both lists, but is not the next shared one in the configuration's order. */
         private boolean isSharedButLater(PathElement key) {
             return !sharedOrder.isEmpty() && !key.equals(sharedOrder.peek());
         }
@@ -163,7 +163,7 @@ final class Trees {
         }
     }
 
-    /** The object without the given fields and elements. What becomes empty by that becomes null. */
+    /** Returns the object without the given fields and elements. Containers that become empty are set to null. */
     static ObjectNode remove(ObjectNode object, FieldSet fields, ObjectType type) {
         return remove(new Shape.Structure(type), object, fields) instanceof ObjectNode rest ? rest : NODES.objectNode();
     }
@@ -207,7 +207,10 @@ final class Trees {
         return rest.isEmpty() ? NullNode.getInstance() : rest;
     }
 
-    /** The set together with the structures' fields that its members stand in; keys of maps are not added. */
+    /**
+     * Returns the set plus the struct fields that are ancestors of its members. Ancestors that are map keys are not
+     * added.
+     */
     static FieldSet withNamedFields(FieldSet set, ObjectType type) {
         return withNamedFields(set, new Shape.Structure(type));
     }
@@ -229,8 +232,8 @@ final class Trees {
     }
 
     /**
-     * The set as the type wants it: where the type has become atomic since somebody got fields in it, that is owned as a
-     * whole. The set itself when that has not happened.
+     * Reconciles a field set with the schema: members below a field that has since become atomic are replaced by that
+     * field. Returns the same set if there are none.
      */
     static FieldSet reconcile(FieldSet set, ObjectType type) {
         Shape shape = new Shape.Structure(type);

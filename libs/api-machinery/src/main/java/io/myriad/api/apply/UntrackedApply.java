@@ -15,12 +15,12 @@ public final class UntrackedApply {
     private UntrackedApply() {}
 
     /**
-     * The object with the configuration merged in. It may hold nulls and has to be given its defaults; it shares nodes with
-     * the arguments, which are not changed.
+     * Merges a configuration into an object. The result may contain nulls and must be defaulted. It shares nodes with
+     * the arguments, which are not modified.
      *
-     * @param type the type of both
-     * @throws IllegalArgumentException when the configuration does not fit its type, or has something that is only written
-     *             as a whole, such as an atomic list: what it leaves out would be lost
+     * @param type the type of both objects
+     * @throws IllegalArgumentException if the configuration does not match its type, or sets an atomic list, map or
+     *         struct, whose omitted parts would be lost
      */
     public static ObjectNode merge(ObjectNode object, ObjectNode configuration, ObjectType type) {
         try {

@@ -1,6 +1,9 @@
 package io.myriad.api.apply;
 
-/** A value does not fit its type so that nobody can own it. Carries no stack trace: it becomes an answer. */
+/**
+ * Thrown when a value does not match its schema, so that its ownership cannot be tracked. It has no stack trace,
+ * because it becomes a response.
+ */
 final class UntypedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +16,7 @@ final class UntypedException extends RuntimeException {
         this.problem = problem;
     }
 
-    /** The same problem, seen from one step further up. */
+    /** Returns this error with a parent element prepended to its path. */
     UntypedException below(PathElement element) {
         return new UntypedException(element.text() + path, problem);
     }

@@ -11,23 +11,23 @@ import io.myriad.api.schema.ObjectType;
  */
 @FunctionalInterface
 public interface Versions {
-    /** For kinds with one version: any other is gone, and what was owned in it is forgotten. */
+    /** The converter for kinds with a single version. Managed fields of any other version are dropped. */
     Versions ONE = (object, apiVersion) -> null;
 
     /**
-     * An object and its type in a version.
+     * An object and its type in one API version.
      *
-     * @param object the object, which may share parts with what was converted
+     * @param object the object, which may share nodes with the original
      * @param type the type of the kind in that version
      */
     record Versioned(ObjectNode object, ObjectType type) {}
 
     /**
-     * Converts an object.
+     * Converts an object to another API version.
      *
-     * @param object the object, with its {@code apiVersion}; must not be changed
-     * @param apiVersion the wanted version
-     * @return null when the kind has no such version (any more)
+     * @param object the object, with its {@code apiVersion}; must not be modified
+     * @param apiVersion the target version
+     * @return null if the kind does not have that version, or no longer has it
      */
     @Nullable
     Versioned convert(ObjectNode object, String apiVersion);

@@ -3,13 +3,13 @@ package io.myriad.api.apply;
 import java.time.Instant;
 
 /**
- * Who writes an object, and how.
+ * The field manager and the context of a write.
  *
  * @param manager the manager's name, from {@link ManagedFields#managerName}
- * @param apiVersion the version of the object as it is written, such as {@code apps/v1}
- * @param subresource the subresource written, or empty
- * @param reset the fields that this kind of write cannot change and never owns: for the main resource the status, for the
- *            status the spec
+ * @param apiVersion the API version of the request, such as {@code apps/v1}
+ * @param subresource the subresource of the request, or empty
+ * @param reset the reset fields, which this write can neither change nor own: the status for the main resource, and the
+ *         spec for the status subresource
  * @param time the time of the write
  */
 public record Writer(String manager, String apiVersion, String subresource, FieldSet reset, Instant time) {

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** A growing array of bytes. Not safe for threads. */
+/** A growable byte array. Not thread-safe. */
 public final class ByteArraySink implements ByteSink {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int MAX_SIZE_BYTES = Integer.MAX_VALUE - 16;
@@ -17,7 +17,7 @@ public final class ByteArraySink implements ByteSink {
         this(256);
     }
 
-    /** A sink that takes {@code capacity} bytes before it grows. */
+    /** Creates a sink with an initial capacity. */
     public ByteArraySink(int capacity) {
         bytes = new byte[Math.max(16, capacity)];
     }
@@ -37,7 +37,10 @@ public final class ByteArraySink implements ByteSink {
         bytes[size++] = (byte) b;
     }
 
-    /** Takes {@code length} bytes of an array whose length is a multiple of eight: faster than a copy for short ones. */
+    /**
+     * Appends the first {@code length} bytes of an array that is padded to a multiple of eight. For short arrays this
+     * is faster than a copy.
+     */
     void writePadded(byte[] padded, int length) {
         reserve(padded.length);
         for (int i = 0; i < padded.length; i += 8) {
@@ -46,24 +49,27 @@ public final class ByteArraySink implements ByteSink {
         size += length;
     }
 
-    /** Makes room, so that {@link #array()} has at least {@code length} bytes behind {@link #size()}. */
+    /** Ensures that {@link #array()} has at least {@code length} free bytes after {@link #size()}. */
     public void reserve(int length) {
         if (bytes.length - size < length) {
             grow(length);
         }
     }
 
-    /** The array behind this sink; it changes when the sink grows. */
+    /** Returns the backing array, which is replaced when the sink grows. */
     public byte[] array() {
         return bytes;
     }
 
-    /** The number of bytes taken. */
+    /** Returns the number of bytes written. */
     public int size() {
         return size;
     }
 
-    /** Forgets, or accounts for, bytes behind {@code size}; it must lie within the array. */
+    /**
+     * Sets the size, to discard bytes or to include bytes written directly to {@link #array()}. It must not exceed the
+     * array's length.
+     */
     public void size(int newSize) {
         if (newSize < 0 || newSize > bytes.length) {
             throw new IllegalArgumentException("size " + newSize + " of " + bytes.length);
@@ -71,7 +77,7 @@ public final class ByteArraySink implements ByteSink {
         size = newSize;
     }
 
-    /** A copy of the bytes taken. */
+    /** Returns a copy of the bytes written. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }

@@ -1,10 +1,10 @@
 package io.myriad.api.codec;
 
-/** Takes bytes in order. Implementations need not be safe for threads. */
+/** A destination for bytes. Implementations need not be thread-safe. */
 public interface ByteSink {
-    /** Takes {@code length} bytes of the array, which the caller may change afterwards. */
+    /** Writes a range of an array. The caller may modify the array afterwards. */
     void write(byte[] bytes, int offset, int length);
 
-    /** Takes one byte, the low eight bits of {@code b}. */
+    /** Writes the low eight bits of {@code b}. */
     void write(int b);
 }

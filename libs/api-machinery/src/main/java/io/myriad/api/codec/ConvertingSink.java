@@ -1,20 +1,20 @@
 package io.myriad.api.codec;
 
-/** Converts compact JSON into another text. Several threads can share the elements of a long array. */
+/** Converts compact JSON to another text format. The elements of a long array can be converted in parallel. */
 public interface ConvertingSink extends ByteSink {
     /**
-     * Converts elements of the array that was written last, without touching this sink. What it writes belongs into
+     * Returns an independent sink that converts elements of the array opened last. Its output must be passed to
      * {@link #writeElements}.
      *
-     * @param first whether they begin with the array's first element, and not with a comma
-     * @param to where converted elements go
-     * @return a sink that takes an element, with the comma before it, in each call
+     * @param first whether its input starts with the array's first element, and not with a comma
+     * @param to receives the converted elements
+     * @return a sink that expects one element, with its leading comma, per call
      */
     ByteSink elements(boolean first, ByteSink to);
 
-    /** Passes on converted elements. */
+    /** Writes elements that were already converted. */
     void writeElements(byte[] bytes, int offset, int length);
 
-    /** Ends the text. */
+    /** Writes any remaining output. */
     void finish();
 }

@@ -6,11 +6,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A view of an encoded value that is decoded, once, when somebody asks for what cannot be read in place. */
+/** A view of an encoded value that is decoded lazily, once, on the first access that cannot be served in place. */
 abstract sealed class DecodedView extends ObjectView permits WireValue, JsonView {
     private @Nullable TreeView decoded;
 
-    /** Decodes the value. */
     abstract TreeView decode();
 
     final TreeView decoded() {

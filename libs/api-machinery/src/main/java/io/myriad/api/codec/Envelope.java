@@ -1,12 +1,12 @@
 package io.myriad.api.codec;
 
 /**
- * The envelope of stored and transmitted protobuf objects: the bytes {@code k8s\0}, then the message {@code
- * runtime.Unknown} with the type metadata and the encoded object.
+ * The envelope of stored and transmitted protobuf objects: the magic bytes {@code k8s\0}, then a
+ * {@code runtime.Unknown} message with the type metadata and the encoded object.
  *
- * @param apiVersion the object's {@code apiVersion}, empty where the frame has none
- * @param kind its kind, empty where the frame has none
- * @param offset where the object's message begins in the parsed array
+ * @param apiVersion the object's {@code apiVersion}, or empty
+ * @param kind the object's kind, or empty
+ * @param offset the offset of the object's message in the parsed array
  * @param length its length in bytes
  */
 public record Envelope(String apiVersion, String kind, int offset, int length) {
@@ -18,17 +18,17 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
     private static final int TYPE_META_API_VERSION = 1;
     private static final int TYPE_META_KIND = 2;
 
-    /** Whether the bytes begin as an envelope does. */
+    /** Whether the bytes start with the envelope's magic prefix. */
     public static boolean isEnvelope(byte[] data) {
         return data.length >= MAGIC_BYTES && data[0] == 'k' && data[1] == '8' && data[2] == 's' && data[3] == 0;
     }
 
-    /** The message in its frame. */
+    /** Wraps a protobuf message in an envelope. */
     public static byte[] wrap(String apiVersion, String kind, byte[] message) {
         return wrap(apiVersion, kind, message, 0, message.length);
     }
 
-    /** The same of a part of an array. */
+    /** Wraps the protobuf message in a range of an array in an envelope. */
     public static byte[] wrap(String apiVersion, String kind, byte[] data, int offset, int length) {
         int typeMeta = fieldBytes(apiVersion.length()) + fieldBytes(kind.length());
         ReverseBuffer out = new ReverseBuffer(
@@ -55,15 +55,15 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
     }
 
     /**
-     * Reads the frame; the message stays where it is.
+     * Parses the envelope without copying the message in it.
      *
-     * @throws MalformedException when there is no frame or it is broken
+     * @throws MalformedException if the envelope is missing or invalid
      */
     public static Envelope parse(byte[] data) {
         return parse(data, 0, data.length);
     }
 
-    /** As {@link #parse(byte[])}, of a part of an array. */
+    /** Parses the envelope in a range of an array; see {@link #parse(byte[])}. */
     public static Envelope parse(byte[] data, int offset, int length) {
         if (length < MAGIC_BYTES || data[offset] != 'k' || data[offset + 1] != '8' || data[offset + 2] != 's'
                 || data[offset + 3] != 0) {

@@ -12,18 +12,18 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;
 
 /**
- * The fields of a type that a reader looks at. {@link #cut} copies them out of an encoded object without decoding it.
- * Thread-safe.
+ * A projection onto the fields of a type that a reader needs. {@link #cut} copies them out of an encoded object without
+ * decoding it. Thread-safe.
  */
 public final class FieldMask {
-    /** Lengths are written with so many bytes, as they are known only behind the content. */
+    /** Length prefixes are padded to this many bytes, because they are filled in after the content. */
     private static final int LENGTH_BYTES = 5;
 
     private final Kept root = new Kept();
 
-    /** What is kept of a value. */
+    /** A node of the mask: the parts of a value to keep. */
     private static final class Kept {
-        /** All of it; otherwise what the rest says. */
+        /** Whether the whole value is kept. Otherwise the other fields select parts of it. */
         private boolean whole;
         private @Nullable Kept[] fields = {};
         private byte[] beginning = {};
@@ -40,7 +40,10 @@ public final class FieldMask {
             return known;
         }
 
-        /** The same, but for a field that is kept in another way. */
+        /**
+         * Returns the mask of a child field. If this value was kept as a whole, it is first expanded to keep each field
+         * separately.
+         */
         private Kept field(int number, WireLayout layout) {
             for (int i = 0; whole && i < layout.size(); i++) {
                 field(layout.slot(i).number()).whole = true;
@@ -86,13 +89,13 @@ public final class FieldMask {
     }
 
     /**
-     * Keeps these fields.
+     * Creates a mask.
      *
      * @param type the type of the objects
-     * @param paths names with dots between them, such as {@code spec.containers.image}; what is in the last one is kept as
-     *            a whole
-     * @param beginnings for paths of texts a beginning: of a text that has it, nothing else is kept
-     * @throws IllegalArgumentException when there is no such field
+     * @param paths dot-separated paths of the fields to keep, with all their children, such as
+     *         {@code spec.containers.image}
+     * @param beginnings prefixes by path of a string field; a value that starts with the prefix is truncated to it
+     * @throws IllegalArgumentException if a field does not exist
      */
     public FieldMask(ObjectType type, List<String> paths, Map<String, String> beginnings) {
         for (String path : paths) {
@@ -125,7 +128,7 @@ public final class FieldMask {
         return kept;
     }
 
-    /** Writes a message with only the fields that are kept, of an object in protobuf. */
+    /** Writes a protobuf message with only the masked fields of a protobuf-encoded object. */
     void cut(ObjectBytes object, ByteArraySink out) {
         root.copy(object.bytes(), object.messageOffset(), object.messageLength(), out);
     }

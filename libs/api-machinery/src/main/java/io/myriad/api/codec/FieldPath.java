@@ -23,9 +23,9 @@ public final class FieldPath {
     /**
      * Compiles a path.
      *
-     * @param type the type of the object that it starts at
-     * @param path JSON names; all but the last are structures
-     * @throws IllegalArgumentException when the type has no such field
+     * @param type the type of the root object
+     * @param path JSON field names; all but the last must be structs
+     * @throws IllegalArgumentException if the type has no such field
      */
     public static FieldPath of(ObjectType type, String... path) {
         List<Integer> numbers = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class FieldPath {
         return new FieldPath(numbers.stream().mapToInt(Integer::intValue).toArray(), names, field);
     }
 
-    /** The field at the path's end. */
+    /** Returns the last field of the path. */
     public Field field() {
         return field;
     }

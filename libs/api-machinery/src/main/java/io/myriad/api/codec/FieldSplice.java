@@ -5,12 +5,12 @@ final class FieldSplice {
     private FieldSplice() {}
 
     /**
-     * A copy of a message in which a length-delimited field has this value. The lengths of the messages around it change
-     * with it; it is added if there is none.
+     * Returns a copy of a message with a length-delimited field set to a value, adding the field if necessary. The
+     * lengths of the enclosing messages are updated.
      *
-     * @param message with fields in ascending order, as encoders write them
-     * @param path field numbers, outermost first; the first field of each number is meant
-     * @throws MalformedException when the message lacks one of those that the field is in
+     * @param message a message with its fields in ascending order, as encoders write them
+     * @param path field numbers, outermost first; each selects the first occurrence
+     * @throws MalformedException if an enclosing message is missing
      */
     static byte[] set(byte[] message, byte[] value, int... path) {
         int around = path.length - 1;

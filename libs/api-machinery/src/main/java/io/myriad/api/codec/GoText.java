@@ -12,7 +12,7 @@ public final class GoText {
 
     private GoText() {}
 
-    /** A tree as {@code %v} prints maps and slices. */
+    /** Formats a tree as {@code %v} formats maps and slices. */
     public static String value(JsonNode tree) {
         StringBuilder out = new StringBuilder();
         appendValue(out, tree);
@@ -39,7 +39,7 @@ public final class GoText {
         }
     }
 
-    /** A text between quotes, as {@code %q} prints it. */
+    /** Quotes a string as {@code %q} does. */
     static String quote(CharSequence text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
         text.codePoints().forEach(point -> append(out, point));
@@ -70,7 +70,10 @@ public final class GoText {
         }
     }
 
-    /** Letters, marks, numbers, punctuation, symbols and the ASCII space, as Go's {@code strconv.IsPrint}. */
+    /**
+     * Whether a code point is printable according to Go's {@code strconv.IsPrint}: letters, marks, numbers,
+     * punctuation, symbols and the ASCII space.
+     */
     private static boolean isPrintable(int point) {
         if (point == ' ') {
             return true;

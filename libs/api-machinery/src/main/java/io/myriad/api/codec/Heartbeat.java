@@ -19,11 +19,12 @@ import io.myriad.api.schema.Shape;
 import io.myriad.api.value.Timestamps;
 
 /**
- * Patches of a status in which only the {@code lastHeartbeatTime} of conditions is new, as kubelets send them every few
- * minutes. They are made on the encoded object: of all else that they say, it is only looked up that it is so already.
+ * A fast path for status patches that change only the {@code lastHeartbeatTime} of conditions, which kubelets send
+ * every few minutes. It edits the encoded object in place, after checking that all other fields of the patch already
+ * have their values.
  *
- * <p>The result is what the general way of a strategic merge patch would store. That takes a manager that owns those times
- * already, and alone: of managed fields only its own time changes then. Thread-safe.
+ * <p>The result equals that of a full strategic merge patch. This requires the field manager to be the sole owner of
+ * those timestamps already, so that only its own time changes in the managed fields. Thread-safe.
  */
 public final class Heartbeat {
     private static final String STATUS = "status";
@@ -38,11 +39,11 @@ public final class Heartbeat {
     private final ObjectType type;
     private final ObjectType status;
     private final ObjectType condition;
-    /** Field numbers from the object to its conditions. */
+    /** The protobuf field numbers of {@code status.conditions}. */
     private final int[] path;
     private final int time;
 
-    /** @param type the type of the object, whose status has conditions with such a time */
+    /** @param type the type of the object, which must have {@code status.conditions[].lastHeartbeatTime} */
     public Heartbeat(ObjectType type) {
         FieldPath conditions = FieldPath.of(type, STATUS, CONDITIONS);
         this.type = type;
@@ -52,7 +53,7 @@ public final class Heartbeat {
         this.time = FieldPath.of(condition, TIME).numbers()[0];
     }
 
-    /** The type of a field, or of its elements. */
+    /** Returns the struct type of a field, or of its list elements. */
     private static ObjectType structure(Shape shape) {
         return switch (shape) {
             case Shape.Structure structure -> structure.type();
@@ -68,14 +69,14 @@ public final class Heartbeat {
     }
 
     /**
-     * What a patch makes of an object.
+     * Applies a patch if it is only a heartbeat.
      *
-     * @param stored the object's message, with its resource version
+     * @param stored the object's protobuf message, with its resourceVersion
      * @param patch a strategic merge patch of the status
-     * @param manager who sent it
-     * @param apiVersion in which version
-     * @param now when
-     * @return the message to store, without a resource version; null when the patch does more than that, or nothing
+     * @param manager the field manager of the request
+     * @param apiVersion the API version of the request
+     * @param now the time of the write
+     * @return the message to store, without a resourceVersion; null if the patch changes other fields, or nothing
      */
     public byte @Nullable [] apply(byte[] stored, ObjectNode patch, String manager, String apiVersion, Instant now) {
         if (patch.size() != 1 || !(patch.get(STATUS) instanceof ObjectNode said)
@@ -89,7 +90,7 @@ public final class Heartbeat {
                 : null;
     }
 
-    /** Whether the object has all that a patch says beside conditions. */
+    /** Whether the patch leaves all status fields other than the conditions unchanged. */
     private boolean isKnown(byte[] stored, ObjectNode patch) {
         ObjectView object = ObjectView.of(stored, type).at(STATUS);
         for (Map.Entry<String, JsonNode> said : patch.properties()) {
@@ -106,7 +107,10 @@ public final class Heartbeat {
         return true;
     }
 
-    /** Whether merging some elements into a list leaves it as it is: elements with the same key would be put together. */
+    /**
+     * Whether merging elements into a list leaves it unchanged. A list with duplicate merge keys would change, because
+     * the duplicates are merged.
+     */
     private static boolean isPart(JsonNode elements, JsonNode list, String key) {
         if (!areUnique(list, key)) {
             return false;
@@ -128,10 +132,10 @@ public final class Heartbeat {
     }
 
     /**
-     * Sets the times of conditions in an object.
+     * Sets the heartbeat times of the conditions in the encoded object.
      *
-     * @param order in which the patch wants the conditions, or null
-     * @return the types of those that had another time; none when the patch says something else that is new
+     * @param order the patch's {@code $setElementOrder} for the conditions, or null
+     * @return the types of the conditions whose time has changed; empty if the patch also changes anything else
      */
     private List<String> renewTimes(byte[] object, ArrayNode beats, @Nullable JsonNode order) {
         Map<String, JsonNode> byType = new LinkedHashMap<>();
@@ -165,7 +169,7 @@ public final class Heartbeat {
                 renewed.add(name);
             }
         }
-        // Lists take the order of a patch.
+        // A patch reorders the list, so its order must match the stored one.
         boolean stay = met.size() == beats.size() && met.equals(List.copyOf(byType.keySet()))
                 && (order == null || order.equals(types)) && areUnique(types, TYPE);
         return stay ? renewed : List.of();
@@ -175,7 +179,7 @@ public final class Heartbeat {
         try {
             return new TimeMessage(Timestamps.parse(beat.path(TIME).stringValue("")).getEpochSecond(), 0);
         } catch (DateTimeException wrong) {
-            return null; // The general way says so.
+            return null; // The full patch path reports the error.
         }
     }
 
@@ -188,7 +192,10 @@ public final class Heartbeat {
         return true;
     }
 
-    /** Sets the time of the manager who owns the times of all these conditions alone; false if there is none. */
+    /**
+     * Updates the time of the manager's entry in the managed fields. Returns false unless it is the last entry and the
+     * sole owner of these conditions' heartbeat times.
+     */
     private static boolean renewManager(byte[] object, List<String> types, String manager, String apiVersion,
             Instant now) {
         long metadata = WireReader.find(object, 0, object.length, ObjectBytes.METADATA);

@@ -34,10 +34,11 @@ import io.myriad.api.schema.Shape;
  */
 public final class JsonReader {
     /**
-     * What was read.
+     * The result of decoding.
      *
-     * @param object the tree
-     * @param problems what strict decoding has to say: {@code unknown field "spec.foo"}, {@code duplicate field "kind"}
+     * @param object the decoded tree
+     * @param problems the strict decoding errors, such as {@code unknown field "spec.foo"} or
+     *         {@code duplicate field "kind"}
      */
     public record Parsed(ObjectNode object, List<String> problems) {}
 
@@ -47,9 +48,9 @@ public final class JsonReader {
             .build();
 
     private final JsonParser parser;
-    /** Where the reader is, for strict decoding: with indexes and map keys. */
+    /** The current path for strict decoding errors, including list indexes and map keys. */
     private final StringBuilder path = new StringBuilder();
-    /** Where the reader is, for wrong types: the names of fields alone. */
+    /** The current path for type errors, which has only field names. */
     private final StringBuilder fieldPath = new StringBuilder();
     private final Set<String> problems = new LinkedHashSet<>();
     private final ObjectNode root = NODES.objectNode();
@@ -61,14 +62,14 @@ public final class JsonReader {
     }
 
     /**
-     * Reads one object.
+     * Decodes one object.
      *
-     * @param json UTF-8
-     * @param type the object's type, or null to take everything as it is
-     * @throws StatusException 400 when the text is no JSON object or a value has the wrong type
+     * @param json the JSON text in UTF-8
+     * @param type the object's type, or null to decode without a schema
+     * @throws StatusException 400 if the text is not a JSON object or a value has the wrong type
      */
     public static Parsed read(byte[] json, @Nullable ObjectType type) {
-        // Jackson would take other encodings too.
+        // Reject UTF-16, UTF-32 and byte order marks, which Jackson would accept.
         if (json.length >= 2 && (json[0] == 0 || json[1] == 0 || json[0] < 0)) {
             throw new StatusException(Status.badRequest("json parse error: the text is not UTF-8"));
         }
@@ -79,7 +80,7 @@ public final class JsonReader {
         }
     }
 
-    /** Reads one value of any kind that lies in an array, and takes it as it is. */
+    /** Decodes any JSON value from a range of an array, without a schema. */
     static JsonNode readValue(byte[] json, int offset, int length) {
         byte[] text = JsonText.repaired(Arrays.copyOfRange(json, offset, offset + length));
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
@@ -91,16 +92,19 @@ public final class JsonReader {
     }
 
     /**
-     * Reads a tree that was made of something else, by the same rules as its text.
+     * Decodes an existing tree by the same rules as JSON text.
      *
-     * @param tree not changed, and not shared with the result
-     * @throws StatusException 400 when a value has the wrong type
+     * @param tree not modified, and not shared with the result
+     * @throws StatusException 400 if a value has the wrong type
      */
     public static Parsed read(ObjectNode tree, ObjectType type) {
         return read(tree, type, false);
     }
 
-    /** The same, but wrong types are refused in the words of upstream's converter of trees, not of its JSON decoder. */
+    /**
+     * Decodes an existing tree, and reports type errors with the messages of upstream's unstructured converter instead
+     * of its JSON decoder.
+     */
     public static Parsed convert(ObjectNode tree, ObjectType type) {
         return read(tree, type, true);
     }
@@ -116,7 +120,7 @@ public final class JsonReader {
     private Parsed read(@Nullable ObjectType type) {
         JsonToken first = parser.nextToken();
         if (type != null && first == JsonToken.VALUE_NULL) {
-            return new Parsed(root, List.of()); // Go reads null as nothing, which leaves the object empty.
+            return new Parsed(root, List.of()); // In Go, unmarshalling null is a no-op, which leaves the object empty.
         }
         if (first != JsonToken.START_OBJECT) {
             throw failure("json: cannot unmarshal " + found(false) + " into Go value of type "
@@ -165,7 +169,9 @@ public final class JsonReader {
         }
     }
 
-    /** The value at the current token, which is not null; the result is null where the value means "not set". */
+    /**
+     * Decodes the value at the current token, which must not be a JSON null. Returns null if the value means "not set".
+     */
     private @Nullable JsonNode readValue(Shape shape, ObjectType owner) {
         return switch (shape) {
             case Shape.Scalar scalar -> readScalar(scalar, owner);
@@ -215,7 +221,7 @@ public final class JsonReader {
         return token == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
     }
 
-    /** A whole number as Jackson's own parser keeps it, so that equal numbers are equal nodes. */
+    /** Returns the node type that Jackson's parser uses for an integer, so that equal numbers are equal nodes. */
     static JsonNode number(long value) {
         return value == (int) value ? NODES.numberNode((int) value) : NODES.numberNode(value);
     }
@@ -234,7 +240,7 @@ public final class JsonReader {
                 require(token == JsonToken.VALUE_STRING, shape, owner);
                 yield canonical(type.form(), text());
             }
-            case QUANTITY -> canonical(type.form(), parser.getString()); // of a list its bracket, which is none
+            case QUANTITY -> canonical(type.form(), parser.getString()); // for a list this is "[", which is rejected
             case INT_OR_STRING -> {
                 boolean text = token == JsonToken.VALUE_STRING;
                 require(text || isLong(token) && parser.getLongValue() == (int) parser.getLongValue(), shape, owner);
@@ -300,7 +306,7 @@ public final class JsonReader {
         return object;
     }
 
-    /** A value inside a list or map, where null is the zero value. */
+    /** Decodes a list element or map value, where null becomes the zero value. */
     private JsonNode readOrZero(Shape shape, ObjectType owner, @Nullable JsonToken token) {
         JsonNode value = token == JsonToken.VALUE_NULL ? null : readValue(shape, owner);
         return value == null ? SpecialForms.zero(shape) : value;
@@ -364,7 +370,7 @@ public final class JsonReader {
         return wellFormed(parser.getString());
     }
 
-    /** The text with single surrogates, which UTF-8 cannot carry, replaced. */
+    /** Replaces unpaired surrogates, which UTF-8 cannot encode. */
     private static String wellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
@@ -388,7 +394,7 @@ public final class JsonReader {
         }
     }
 
-    /** Go also takes an array of numbers for bytes. */
+    /** Decodes an array of numbers as bytes, which Go accepts for a {@code []byte}. */
     private String bytesFromNumbers(ObjectType owner) {
         ByteArraySink bytes = new ByteArraySink();
         JsonToken token;
@@ -458,7 +464,8 @@ public final class JsonReader {
         };
         return switch (shape) {
             case Shape.Scalar scalar -> {
-                // Go converts between all numbers, and from whole ones to strings; JSON's types forbid it afterwards.
+                // The message depends on whether Go's reflection can convert the types: between all numbers, and from
+                // integers to strings.
                 boolean convertible = switch (scalar.kind()) {
                     case STRING -> token == JsonToken.VALUE_NUMBER_INT;
                     case INT32, INT64, DOUBLE -> token != null && token.isNumeric();

@@ -8,8 +8,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds values in JSON bytes without building anything. It trusts the bytes to be JSON that some encoder wrote: it never
- * reads outside the array, but it does not prove the text well-formed. Not safe for threads.
+ * Finds values in JSON bytes without allocating. It assumes JSON written by an encoder: it never reads outside the
+ * array, but does not validate the text. Not thread-safe.
  */
 final class JsonScanner {
     private final byte[] data;
@@ -22,17 +22,17 @@ final class JsonScanner {
         this.limit = offset + length;
     }
 
-    /** Takes the next member of an object about to be visited. */
+    /** Visits the members of an object. */
     interface Member {
         /**
-         * A member; the scanner goes on behind the value by itself.
+         * Visits one member. The scanner then continues after its value.
          *
-         * @return whether to see more members
+         * @return whether to visit more members
          */
         boolean visit(int keyOffset, int keyLength, int valueOffset, int valueLength);
     }
 
-    /** Visits the members of the object that begins here; nothing where there is no object. */
+    /** Visits the members of the object at the current position. Does nothing if the value is not an object. */
     void members(Member visitor) {
         skipSpace();
         if (peek() != '{') {
@@ -62,12 +62,12 @@ final class JsonScanner {
         }
     }
 
-    /** Takes the next element of an array. */
+    /** Visits the elements of an array. */
     interface Element {
         void visit(int offset, int length);
     }
 
-    /** Visits the elements of the array that begins here; nothing where there is no array. */
+    /** Visits the elements of the array at the current position. Does nothing if the value is not an array. */
     void elements(Element visitor) {
         skipSpace();
         if (peek() != '[') {
@@ -89,7 +89,10 @@ final class JsonScanner {
         }
     }
 
-    /** The place of the member's value: offset in the high, length in the low half; -1 where there is none. */
+    /**
+     * Returns the location of a member's value, with the offset in the high and the length in the low 32 bits; -1 if
+     * the member is absent.
+     */
     static long find(byte[] data, int offset, int length, byte[] name) {
         long[] found = {-1};
         new JsonScanner(data, offset, length).members((key, keyLength, value, valueLength) -> {
@@ -102,7 +105,7 @@ final class JsonScanner {
         return found[0];
     }
 
-    /** The text of a value that is a string; null for another. */
+    /** Returns the content of a JSON string, or null if the value is not a string. */
     static @Nullable String text(byte[] data, int offset, int length) {
         if (length < 2 || data[offset] != '"') {
             return null;
@@ -110,7 +113,7 @@ final class JsonScanner {
         return unescape(data, offset + 1, length - 2);
     }
 
-    /** The text between quotes. */
+    /** Unescapes the content of a JSON string, without its quotes. */
     static String unescape(byte[] data, int offset, int length) {
         for (int i = offset; i < offset + length; i++) {
             if (data[i] == '\\') {

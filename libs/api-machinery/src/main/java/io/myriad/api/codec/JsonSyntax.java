@@ -12,7 +12,7 @@ public final class JsonSyntax {
     private static final int END = -1;
 
     private final byte[] json;
-    /** Which of the open containers are objects, the outermost first. */
+    /** One bit per open container, outermost first; set for objects. */
     private final BitSet objects = new BitSet();
     private int depth;
     private int at;
@@ -21,7 +21,7 @@ public final class JsonSyntax {
         this.json = json;
     }
 
-    /** The first error in a text, or null when it is well-formed. */
+    /** Returns the first syntax error, or null if the text is well-formed. */
     public static @Nullable String error(byte[] json) {
         try {
             new JsonSyntax(json).readText();
@@ -38,7 +38,10 @@ public final class JsonSyntax {
         } while (first != END);
     }
 
-    /** Reads a scalar, or begins a container, and what follows it; returns the first character of the next value. */
+    /**
+     * Reads a scalar or opens a container, and reads the delimiters after it; returns the first character of the next
+     * value.
+     */
     private int readValue(int first) {
         int next;
         if (first == '{' || first == '[') {
@@ -189,7 +192,10 @@ public final class JsonSyntax {
         return at < json.length ? json[at] & 0xff : ' ';
     }
 
-    /** Go puts a space behind the text: words and numbers that are cut off fail on it, all else fails behind it. */
+    /**
+     * Consumes the next character. Like Go, it reads one space after the end of the input, so truncated literals and
+     * numbers fail on that space, and everything else with "unexpected end".
+     */
     private int take() {
         if (at > json.length) {
             throw new MalformedException("unexpected end of JSON input");

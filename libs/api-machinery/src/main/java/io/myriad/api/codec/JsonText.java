@@ -8,12 +8,12 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The plain values of JSON as Go's encoder writes them. Texts are UTF-8 with {@code < > &}, the line separators and
- * control characters escaped; bytes that are no UTF-8 and single surrogates become U+FFFD.
+ * Writes JSON scalars as Go's encoder does. Strings are UTF-8 with {@code < > &}, the line separators and control
+ * characters escaped; invalid UTF-8 and unpaired surrogates become U+FFFD.
  */
 final class JsonText {
     private static final byte[] HEX = {'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'};
-    /** For each byte: 0 when it is written as it is, 1 when it takes a closer look. */
+    /** Lookup table by byte: 0 if it is copied as it is, 1 if it needs escaping or UTF-8 validation. */
     private static final byte[] SPECIAL = new byte[256];
     private static final byte[] BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
             .getBytes(StandardCharsets.US_ASCII);
@@ -21,7 +21,7 @@ final class JsonText {
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
     private static final int MAX_LONG_BYTES = 20;
-    /** The most bytes that one byte of text takes: a control character as a backslash, u and four digits. */
+    /** Maximum output size for one input byte: a control character becomes a backslash, {@code u} and four digits. */
     private static final int MAX_ESCAPE_BYTES = 6;
 
     static {
@@ -69,8 +69,8 @@ final class JsonText {
     }
 
     /**
-     * The shortest digits that give the same number back; plain between 1e-6 and 1e21, otherwise with an exponent, as
-     * ECMAScript does and Go with it.
+     * Writes the shortest digits that parse back to the same double. Like Go and ECMAScript, it uses an exponent only
+     * outside of 1e-6 to 1e21.
      */
     static void writeDouble(double value, ByteArraySink out) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
@@ -98,7 +98,7 @@ final class JsonText {
     private static BigDecimal shortest(double value) {
         BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         if (Math.abs(value) < Double.MIN_NORMAL && shortest.precision() == 2) {
-            // Java always looks at two digits; for the smallest numbers one may do.
+            // Double.toString yields at least two digits, but one may be enough for subnormal numbers.
             BigDecimal one = shortest.round(new MathContext(1));
             return one.doubleValue() == value ? one.stripTrailingZeros() : shortest;
         }
@@ -181,7 +181,7 @@ final class JsonText {
         }
     }
 
-    /** A text from bytes that should be UTF-8. */
+    /** Writes a JSON string from UTF-8 bytes, which may be invalid. */
     static void writeString(byte[] source, int offset, int length, ByteArraySink out) {
         out.write('"');
         int end = offset + length;
@@ -194,8 +194,9 @@ final class JsonText {
     }
 
     /**
-     * Copies bytes up to the first that JSON cannot have as it is; returns its place, or the end. Eight at a time: the last word
-     * may reach behind the text, and of any word only the bytes before the first special one count.
+     * Copies bytes up to the first one that needs escaping or validation, and returns its offset, or {@code end}. It
+     * copies eight bytes at a time: the last word may extend past the string, and only the bytes before a word's first
+     * special byte count.
      */
     static int copyPlain(byte[] source, int from, int end, ByteArraySink out) {
         out.reserve(end - from + 8);
@@ -223,9 +224,10 @@ final class JsonText {
     }
 
     /**
-     * Not zero when the word holds a byte that JSON cannot have as it is; the lowest bit that is set is the highest of the
-     * first such byte. Each term has the highest bit of a byte set, or of a byte above it, when the byte is below space, a
-     * quote or ampersand (alike but for bit 2), an angle bracket (alike but for bit 1), a backslash, or above ASCII.
+     * Returns a non-zero mask if one of the eight bytes needs escaping or validation; the lowest set bit is the high
+     * bit of the first such byte. Each term sets the high bit of a matching byte (and possibly of later ones): control
+     * characters, quote or ampersand (which differ only in bit 2), angle brackets (which differ only in bit 1),
+     * backslash, and non-ASCII bytes.
      */
     private static long special(long word) {
         long quote = (word & ~0x0404040404040404L) ^ 0x2222222222222222L;
@@ -234,7 +236,7 @@ final class JsonText {
         return (word - 0x2020202020202020L | quote - ONES | angle - ONES | slash - ONES | word) & HIGH_BITS;
     }
 
-    /** Writes the one byte or character at {@code i} that is not plain; returns the place behind it. */
+    /** Writes the special byte or multi-byte character at {@code i}; returns the offset after it. */
     static int writeSpecial(byte[] source, int i, int end, ByteArraySink out) {
         int b = source[i];
         if (b >= 0) {
@@ -254,7 +256,7 @@ final class JsonText {
         return i + size;
     }
 
-    /** Bytes as base64 between quotes (RFC 4648, section 4). */
+    /** Writes bytes as a quoted base64 string (RFC 4648, section 4). */
     static void writeBase64(byte[] source, int offset, int length, ByteArraySink out) {
         out.reserve((length + 2) / 3 * 4 + 2);
         byte[] bytes = out.array();
@@ -280,7 +282,9 @@ final class JsonText {
         out.size(at);
     }
 
-    /** The bytes, or a copy in which each byte that is no UTF-8 became U+FFFD, as Go reads them. */
+    /**
+     * Returns the bytes if they are valid UTF-8; otherwise a copy with each invalid byte replaced by U+FFFD, as in Go.
+     */
     static byte[] repaired(byte[] source) {
         int i = 0;
         int end = source.length;
@@ -298,14 +302,14 @@ final class JsonText {
         return source;
     }
 
-    /** The text of bytes that should be UTF-8; each byte that is not becomes U+FFFD, as Go does. */
+    /** Decodes UTF-8, replacing each invalid byte by U+FFFD, as Go does. */
     static String decode(byte[] source, int offset, int length) {
         String recent = RecentTexts.find(source, offset, length);
         if (recent != null) {
             return recent;
         }
         String text = new String(source, offset, length, StandardCharsets.UTF_8);
-        // Java replaces a broken sequence as a whole, so a replacement asks for a second look.
+        // Java replaces a whole invalid sequence by one U+FFFD, so decode again if there is any.
         if (text.indexOf(0xfffd) < 0) {
             return text;
         }
@@ -320,7 +324,7 @@ final class JsonText {
         return out.toString();
     }
 
-    /** The length of the UTF-8 sequence at {@code i}, or 0 where there is none (RFC 3629, table of well-formed ones). */
+    /** Returns the length of the UTF-8 sequence at {@code i}, or 0 if it is not well-formed (RFC 3629). */
     static int sequenceLength(byte[] source, int i, int end) {
         int first = source[i] & 0xff;
         if (first < 0xc2 || first > 0xf4) {

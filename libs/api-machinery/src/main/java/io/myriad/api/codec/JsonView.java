@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** A view of a value in JSON. Its members are found once; all else is decoded when somebody asks for it. */
+/** A view of a JSON value. Its members are located once; everything else is decoded on demand. */
 final class JsonView extends DecodedView {
     private final byte[] data;
     private final int offset;

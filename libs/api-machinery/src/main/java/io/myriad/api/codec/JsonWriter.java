@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class JsonWriter {
     private JsonWriter() {}
 
-    /** The tree as UTF-8. */
+    /** Returns the tree as UTF-8 JSON. */
     public static byte[] write(JsonNode node) {
         ByteArraySink out = new ByteArraySink(1024);
         writeNode(node, out, 0);

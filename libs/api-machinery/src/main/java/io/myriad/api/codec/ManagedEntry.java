@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 
-/** An entry of the managed fields in an encoded object, read in place. */
+/** A {@code ManagedFieldsEntry} in a protobuf-encoded object, read in place. */
 final class ManagedEntry {
-    /** Number of the entries' field in {@code ObjectMeta}. */
+    /** Field number of {@code managedFields} in {@code ObjectMeta}. */
     static final int FIELD = 17;
-    /** Numbers of {@code ManagedFieldsEntry}'s fields. */
+    /** Field numbers of {@code ManagedFieldsEntry}. */
     static final int TIME = 4;
     private static final int MANAGER = 1;
     private static final int OPERATION = 2;
@@ -18,10 +18,12 @@ final class ManagedEntry {
     private static final byte[] UPDATE = "Update".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] data;
-    /** Places of the fields by number: offset in the high, length in the low half; 0 where there is none. */
+    /**
+     * Locations of the fields by number, with the offset in the high and the length in the low 32 bits; 0 if absent.
+     */
     private final long[] places = new long[SUBRESOURCE + 1];
 
-    /** The entry that a reader is at. */
+    /** Reads the entry at the reader's current field. */
     ManagedEntry(WireReader field) {
         this.data = field.array();
         WireReader entry = field.message();
@@ -40,7 +42,7 @@ final class ManagedEntry {
         return (int) places[number];
     }
 
-    /** Whether it tells since when this manager owns something by updates. */
+    /** Whether this is an Update entry with a timestamp for the given manager, API version and subresource. */
     boolean isUpdateBy(String manager, String apiVersion, String subresource) {
         return !manager.isEmpty() && length(TIME) > 0 && is(OPERATION, UPDATE)
                 && is(MANAGER, manager.getBytes(StandardCharsets.UTF_8))
@@ -56,7 +58,7 @@ final class ManagedEntry {
     /**
      * Whether the manager owns a field.
      *
-     * @param path as {@code fieldsV1} has it, each part as it is written between quotes
+     * @param path the keys in {@code fieldsV1}, JSON-escaped and without quotes
      */
     boolean owns(byte[]... path) {
         long place = WireReader.find(data, offset(FIELDS), length(FIELDS), 1);
@@ -66,7 +68,10 @@ final class ManagedEntry {
         return place >= 0;
     }
 
-    /** Sets the time in the object itself, unless the entry would get another place in the order of times. */
+    /**
+     * Overwrites the entry's time in the encoded object. Returns false if the time would go backwards, which could
+     * reorder the entries, or has another encoded length.
+     */
     boolean renew(Instant now) {
         TimeMessage time = new TimeMessage(now.getEpochSecond(), 0);
         return TimeMessage.read(data, offset(TIME), length(TIME)).seconds() <= time.seconds()

@@ -9,18 +9,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A media type with its parameters, as {@code Accept} and {@code Content-Type} carry it.
+ * A media type with its parameters, from an {@code Accept} or {@code Content-Type} header.
  *
  * @param type such as {@code application}, or {@code *}
  * @param subtype such as {@code json}, or {@code *}
- * @param parameters without {@code q}
- * @param quality how much it is wanted, 0 to 1
+ * @param parameters the parameters except {@code q}
+ * @param quality the {@code q} value, from 0 to 1
  */
 public record MediaType(String type, String subtype, Map<String, String> parameters, double quality) {
-    /** More clauses than any client sends. */
+    /** Maximum number of clauses parsed from an {@code Accept} header; more than any client sends. */
     private static final int MAX_CLAUSES = 64;
 
-    /** The clauses of an {@code Accept} header, the most wanted first. */
+    /** Parses an {@code Accept} header into media types in order of preference. */
     public static List<MediaType> parseAccept(String header) {
         List<MediaType> clauses = new ArrayList<>();
         for (String clause : header.split(",", MAX_CLAUSES)) {
@@ -39,7 +39,7 @@ public record MediaType(String type, String subtype, Map<String, String> paramet
         return clauses;
     }
 
-    /** One media type, or null when the text is none. */
+    /** Parses one media type; returns null if it is invalid. */
     public static @Nullable MediaType parse(String text) {
         String[] parts = text.split(";");
         String name = parts[0].strip().toLowerCase(Locale.ROOT);
@@ -78,7 +78,7 @@ public record MediaType(String type, String subtype, Map<String, String> paramet
                 : text;
     }
 
-    /** Type and subtype. */
+    /** Returns {@code type/subtype} without parameters. */
     public String essence() {
         return type + "/" + subtype;
     }

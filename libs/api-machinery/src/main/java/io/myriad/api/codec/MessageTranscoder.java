@@ -12,10 +12,10 @@ import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 
 /**
- * Writes one regular message as JSON, field by field. Every member, list element and map entry is written with a comma in
- * front; when an object ends, the comma of its first member becomes the opening brace. Fields come in ascending order, so
- * a field that JSON must show although the message lacks it is written when a higher number, or the end, comes by: the
- * layout lists those slots in order.
+ * Transcodes a canonically encoded protobuf message to JSON, field by field. Every member, list element and map entry
+ * is written with a leading comma; when an object ends, its first comma is replaced by the opening brace. Fields arrive
+ * in ascending order, so an absent field that JSON must still contain is written when a higher field number, or the end
+ * of the message, is reached. The layout lists these slots in order.
  */
 final class MessageTranscoder extends RegularWire {
     private static final ObjectType QUANTITY = new ObjectType("quantity");
@@ -252,7 +252,7 @@ final class MessageTranscoder extends RegularWire {
         }
     }
 
-    /** The value of a map's entry that has none. */
+    /** Writes the zero value for a map entry that has no value field. */
     private void zeroElement(Slot slot, int depth) {
         int resume = at;
         switch (slot.value()) {

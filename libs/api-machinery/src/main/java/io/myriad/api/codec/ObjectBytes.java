@@ -15,11 +15,10 @@ import io.myriad.api.value.Timestamps;
  * The bytes must not be modified. Thread-safe.
  */
 public final class ObjectBytes {
-    /** An owner reference. */
     public record OwnerReference(String apiVersion, String kind, String name, String uid, boolean controller,
             boolean blockOwnerDeletion) {}
 
-    /** Numbers of {@code ObjectMeta}'s fields, which every kind has as its field 1. */
+    /** Field numbers of {@code ObjectMeta}, which is field 1 of every kind. */
     static final int METADATA = 1;
     private static final int NAME = 1;
     private static final int GENERATE_NAME = 2;
@@ -81,20 +80,20 @@ public final class ObjectBytes {
     }
 
     /**
-     * Finds the message and its metadata; the array is kept.
+     * Wraps an encoded object without copying it, and locates its metadata.
      *
-     * @throws MalformedException when the bytes are neither
+     * @throws MalformedException if the bytes are neither JSON nor enveloped protobuf
      */
     public static ObjectBytes of(byte[] data) {
         return new ObjectBytes(data);
     }
 
-    /** The bytes, not copied. */
+    /** Returns the encoded object without copying it. */
     public byte[] bytes() {
         return data;
     }
 
-    /** A view of the object, which is of this type. */
+    /** Returns a view of the object, which must be of the given type. */
     public ObjectView view(ObjectType type) {
         return json ? ObjectView.of(data) : new WireView(data, messageOffset, messageLength, type);
     }
@@ -104,7 +103,7 @@ public final class ObjectBytes {
         return json;
     }
 
-    /** Where the message begins: behind the envelope's head, or 0 for JSON. */
+    /** Returns the offset of the protobuf message within the envelope; 0 for JSON. */
     public int messageOffset() {
         return messageOffset;
     }
@@ -139,12 +138,12 @@ public final class ObjectBytes {
         return metadataText(UID, "uid");
     }
 
-    /** The resource version in the bytes; empty as the store keeps them. */
+    /** Returns the encoded resourceVersion. It is empty for objects as they are stored in etcd. */
     public String resourceVersion() {
         return metadataText(RESOURCE_VERSION, "resourceVersion");
     }
 
-    /** The generation, 0 where there is none. */
+    /** Returns {@code metadata.generation}, or 0 if it is unset. */
     public long generation() {
         if (json) {
             long place = metadataPlace("generation");
@@ -169,12 +168,12 @@ public final class ObjectBytes {
         }
     }
 
-    /** Seconds since 1970 of the creation, or 0. */
+    /** Returns {@code metadata.creationTimestamp} in epoch seconds, or 0 if it is unset. */
     public long creationSeconds() {
         return seconds(CREATION_TIMESTAMP, "creationTimestamp");
     }
 
-    /** Seconds since 1970 of the deletion time, or 0 where the object is not being deleted. */
+    /** Returns {@code metadata.deletionTimestamp} in epoch seconds, or 0 if the object is not being deleted. */
     public long deletionSeconds() {
         return seconds(DELETION_TIMESTAMP, "deletionTimestamp");
     }
@@ -286,7 +285,7 @@ public final class ObjectBytes {
         return new OwnerReference(apiVersion, kind, name, uid, controller, block);
     }
 
-    /** The text at the path, or null where it is absent. */
+    /** Returns the string at a path, or null if it is absent. */
     public @Nullable String text(FieldPath path) {
         long place = find(path);
         if (place < 0) {
@@ -298,8 +297,8 @@ public final class ObjectBytes {
     }
 
     /**
-     * The place of the length-delimited value at the path (a text, a structure, bytes): offset in the high, length in the
-     * low half of the number; -1 where it is absent. In JSON the place includes a text's quotes.
+     * Returns the location of the string, struct or bytes at a path, with the offset in the high and the length in the
+     * low 32 bits; -1 if it is absent. In JSON the location includes a string's quotes.
      */
     public long find(FieldPath path) {
         int offset = messageOffset;
@@ -319,9 +318,9 @@ public final class ObjectBytes {
     }
 
     /**
-     * A copy of the bytes with this resource version in its metadata, and nothing else changed.
+     * Returns a copy of the bytes with {@code metadata.resourceVersion} set.
      *
-     * @throws MalformedException when the object has no metadata
+     * @throws MalformedException if the object has no metadata
      */
     public byte[] withResourceVersion(long resourceVersion) {
         if (json) {

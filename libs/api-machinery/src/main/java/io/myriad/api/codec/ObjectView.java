@@ -12,9 +12,8 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.Timestamps;
 
 /**
- * An object, or a part of one, that is read in place: only what somebody asks for is decoded. It has the values of the tree
- * that the object would be decoded to, whatever it is stored as. What is absent is a view too. The bytes must not be
- * modified. Not safe for threads.
+ * A read-only view of an object, or part of one, that decodes only the accessed fields. Its values equal those of the
+ * fully decoded tree, in any encoding. Absent fields are views too. The bytes must not be modified. Not thread-safe.
  *
  * <pre>{@code
  * for (ObjectView container : ObjectView.of(message, podType).at("spec").at("containers")) {
@@ -39,12 +38,12 @@ public abstract sealed class ObjectView implements Iterable<ObjectView> permits 
         return new JsonView(json, 0, json.length);
     }
 
-    /** A view of nothing. */
+    /** Returns the view of an absent value. */
     public static ObjectView absent() {
         return TreeView.ABSENT;
     }
 
-    /** The field of this name, or the value of a map's key. */
+    /** Returns the view of a struct field or map value. */
     public abstract ObjectView at(String name);
 
     /** The elements of a list, or the values of a map. */
@@ -54,10 +53,10 @@ public abstract sealed class ObjectView implements Iterable<ObjectView> permits 
     /** Visits the keys and values of a map. */
     public abstract void entries(BiConsumer<String, ObjectView> visitor);
 
-    /** How many elements or entries there are. */
+    /** Returns the number of list elements or map entries. */
     public abstract int size();
 
-    /** The value as a tree; a missing node where it is absent. */
+    /** Returns the value as a tree; a missing node if it is absent. */
     public abstract JsonNode tree();
 
     public final boolean isEmpty() { return size() == 0; }
@@ -65,31 +64,31 @@ public abstract sealed class ObjectView implements Iterable<ObjectView> permits 
     /** Whether there is a value other than null. */
     public boolean isPresent() { return true; }
 
-    /** The first element of a list, absent where there is none. */
+    /** Returns the first element of a list; an absent view if it is empty. */
     public final ObjectView first() {
         Iterator<ObjectView> elements = iterator();
         return elements.hasNext() ? elements.next() : absent();
     }
 
-    /** The text, or that of a number or a boolean; empty where there is none. */
+    /** Returns a string, number or boolean as a string; empty if the value is absent. */
     public String text() {
         return "";
     }
 
-    /** The number, 0 where there is none. */
+    /** Returns the integer value, or 0 if it is absent. */
     public long integer() {
         return 0;
     }
 
-    /** The boolean, or {@code defaultValue} where there is none. */
+    /** Returns the boolean value, or {@code defaultValue} if it is absent. */
     public boolean flag(boolean defaultValue) {
         return defaultValue;
     }
 
     /**
-     * The time, or null where there is none.
+     * Returns the timestamp, or null if it is absent.
      *
-     * @throws DateTimeException when a text is no time
+     * @throws DateTimeException if the value is not a valid timestamp
      */
     public @Nullable Instant time() {
         String text = text();

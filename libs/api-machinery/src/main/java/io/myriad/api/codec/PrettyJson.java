@@ -1,14 +1,14 @@
 package io.myriad.api.codec;
 
-/** Passes compact JSON on, indented by two spaces as Go does it: empty objects and arrays stay on one line. */
+/** Indents compact JSON by two spaces, as Go does: empty objects and arrays stay on one line. */
 public final class PrettyJson implements ConvertingSink {
     private final ByteSink sink;
-    /** The sink itself, or what it gets after a call in one piece. */
+    /** The target sink if it is a byte array; otherwise a buffer that is flushed to it after each call. */
     private final ByteArraySink out;
     private int depth;
     private boolean inString;
     private boolean escaped;
-    /** The last byte began an object or an array, which may turn out to be empty. */
+    /** Whether the last byte opened an object or array, which may turn out to be empty. */
     private boolean opened;
 
     public PrettyJson(ByteSink sink) {
@@ -16,7 +16,7 @@ public final class PrettyJson implements ConvertingSink {
         this.out = sink instanceof ByteArraySink array ? array : new ByteArraySink(1024);
     }
 
-    /** The indented form of compact JSON. */
+    /** Returns an indented copy of compact JSON. */
     public static byte[] indent(byte[] json) {
         ByteArraySink out = new ByteArraySink(json.length + json.length / 2);
         new PrettyJson(out).write(json, 0, json.length);

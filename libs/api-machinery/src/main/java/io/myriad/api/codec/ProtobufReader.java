@@ -33,7 +33,8 @@ public final class ProtobufReader {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonMapper RAW = JsonMapper
             .builder(JsonFactory.builder()
-                    // Names that were seen are kept in a table to find them again. Managed fields have names with addresses in them.
+                    // Do not intern property names: those in managed fields contain IP addresses, so the table would
+                    // keep growing.
                     .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(CodecLimits.MAX_DEPTH).maxNumberLength(1000).build())
@@ -53,19 +54,19 @@ public final class ProtobufReader {
     }
 
     /**
-     * Reads a message.
+     * Decodes a message.
      *
-     * @return the fields without {@code apiVersion} and {@code kind}, which the envelope has
-     * @throws MalformedException when the bytes are no such message
+     * @return the fields except {@code apiVersion} and {@code kind}, which are in the envelope
+     * @throws MalformedException if the bytes are not a valid message of the type
      */
     public static ObjectNode read(byte[] message, int offset, int length, ObjectType type) {
         return read(message, offset, length, type, null);
     }
 
     /**
-     * Reads a message, but not what its lists have of one type.
+     * Decodes a message, skipping list elements of one type.
      *
-     * @param leftOut the type of the elements that are skipped, or null for none
+     * @param leftOut the element type to skip, or null to skip nothing
      */
     public static ObjectNode read(byte[] message, int offset, int length, ObjectType type,
             @Nullable ObjectType leftOut) {
@@ -74,17 +75,17 @@ public final class ProtobufReader {
         return object;
     }
 
-    /** The JSON of a message of any form. */
+    /** Decodes a message to its JSON value, which is not an object for special forms such as quantities. */
     static JsonNode readValue(byte[] data, int offset, int length, ObjectType type) {
         return new ProtobufReader(data, length, null).message(type, offset, length, 0);
     }
 
-    /** What JSON has for a field that the message lacks. */
+    /** Returns the JSON value of a field that is absent from the message. */
     static JsonNode absent(Slot slot) {
         return new ProtobufReader(NOTHING, 0, null).absent(slot, slot.jsonField(), 0);
     }
 
-    /** What JSON has for the entry of a map that has a key alone. */
+    /** Returns the JSON value of a map entry that has a key but no value. */
     static JsonNode emptyEntry(Slot slot) {
         return new ProtobufReader(NOTHING, 0, null).emptyValue(slot, 0);
     }
@@ -236,9 +237,9 @@ public final class ProtobufReader {
     }
 
     /**
-     * The JSON of a scalar.
+     * Decodes a scalar to its JSON value.
      *
-     * @param number the value of a varint or fixed field
+     * @param number the value of a varint or fixed-width field
      */
     static JsonNode scalar(Slot slot, byte[] data, int offset, int length, long number) {
         return switch (slot.value()) {
@@ -354,7 +355,7 @@ public final class ProtobufReader {
         return tree;
     }
 
-    /** Whether a tree has no number that is too large for Go's float64. */
+    /** Whether all numbers in a tree fit Go's float64. */
     private static boolean isFinite(JsonNode node) {
         if (node.isNumber()) {
             return Double.isFinite(node.doubleValue());
@@ -398,7 +399,7 @@ public final class ProtobufReader {
                 : message(type.schema(), (int) (place >>> 32), (int) place, depth + 1);
     }
 
-    /** The content of a single message that may have come in several parts, which protobuf takes as one. */
+    /** The content of a singular message field. Repeated occurrences are concatenated, because protobuf merges them. */
     private static final class Pending {
         private final byte[] source;
         private int offset;
@@ -427,7 +428,7 @@ public final class ProtobufReader {
             return known;
         }
 
-        /** A reader whose array the place of this content refers to. */
+        /** Returns the reader for this content: the outer one, or a new one over the concatenated occurrences. */
         ProtobufReader reader(ProtobufReader outer) {
             return joined == null ? outer : new ProtobufReader(joined.toByteArray(), joined.size(), outer.leftOut);
         }

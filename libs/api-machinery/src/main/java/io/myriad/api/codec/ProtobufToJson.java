@@ -9,12 +9,12 @@ import io.myriad.api.schema.ObjectType;
 
 /**
  * Transcodes a protobuf message to JSON in a single pass, without an intermediate tree or allocations per field. The
- * result equals that of {@link ProtobufReader} and {@link JsonWriter}, except that embedded raw JSON keeps the
- * spelling of its numbers and strings, as upstream's does.
+ * result equals that of {@link ProtobufReader} and {@link JsonWriter}, except that embedded raw JSON keeps the spelling
+ * of its numbers and strings, as in upstream.
  *
- * <p><b>Irregular messages</b> (fields out of order, repeated singular fields, unsorted maps, groups, wrong wire
- * types, excessive depth) are abandoned at the first sign, the output is rolled back, and the slower {@link
- * ProtobufReader} decides. Encoders that follow upstream write none.
+ * <p>For <b>non-canonical messages</b> (fields out of order, repeated singular fields, unsorted maps, groups, wrong
+ * wire types, excessive depth) the output is rolled back and the slower {@link ProtobufReader} is used. Upstream's
+ * encoders never write such messages.
  */
 public final class ProtobufToJson {
     private static final byte[] KIND_KEY = {',', '"', 'k', 'i', 'n', 'd', '"', ':'};
@@ -31,10 +31,10 @@ public final class ProtobufToJson {
     /**
      * Writes the message as a JSON object.
      *
-     * @param apiVersion written into the object unless empty, as for the items of lists
-     * @param kind written into the object unless empty
-     * @param out takes the whole object, or nothing
-     * @throws MalformedException when the bytes are no such message
+     * @param apiVersion added to the object; empty to omit it, as for list items
+     * @param kind added to the object; empty to omit it
+     * @param out receives the whole object, or nothing on failure
+     * @throws MalformedException if the bytes are not a valid message of the type
      */
     public static void transcode(byte[] message, int offset, int length, ObjectType type, String apiVersion,
             String kind,
@@ -67,7 +67,7 @@ public final class ProtobufToJson {
         }
     }
 
-    /** Returns whether the message was regular; otherwise the output is of no use. */
+    /** Tries the fast path. Returns false if the message is not canonical; the output must then be discarded. */
     private static boolean writeRegular(byte[] message, int offset, int length, ObjectType type, String apiVersion,
             String kind, ByteArraySink out) {
         int start = out.size();

@@ -36,9 +36,9 @@ public final class ProtobufWriter {
     }
 
     /**
-     * The message alone, without envelope, kind and {@code apiVersion}. Fields that the type lacks are left out.
+     * Encodes an object without envelope, {@code kind} and {@code apiVersion}. Unknown fields are dropped.
      *
-     * @throws MalformedException when a value has not its field's type
+     * @throws MalformedException if a value does not match its field's type
      */
     public static byte[] write(ObjectNode object, ObjectType type) {
         ReverseBuffer out = new ReverseBuffer(1024);

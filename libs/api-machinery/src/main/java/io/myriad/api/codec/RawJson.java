@@ -1,18 +1,18 @@
 package io.myriad.api.codec;
 
 /**
- * Copies JSON text into JSON text: checked, without spaces, and with the characters escaped that Go escapes. Numbers and
- * escapes keep their spelling. One loop over the tokens; which of the open brackets are objects is kept in bits, so that
- * nothing is allocated.
+ * Validates and compacts raw JSON, like Go's {@code json.Compact} with HTML escaping. Numbers and escapes keep their
+ * spelling. It is a single loop over the tokens, with the stack of open containers kept in bits, so it allocates
+ * nothing.
  */
 final class RawJson {
-    /** What may come next. */
+    /** Parser states, named for the token that is expected next. */
     private static final int VALUE = 0;
     private static final int FIRST_ELEMENT = 1;
     private static final int FIRST_KEY = 2;
     private static final int KEY = 3;
     private static final int AFTER_VALUE = 4;
-    /** Levels whose bits fit one word; deeper ones are copied by recursion. */
+    /** Number of nesting levels tracked in one word. Deeper values are copied by recursion. */
     private static final int LEVELS = 60;
 
     private final byte[] in;
@@ -28,9 +28,9 @@ final class RawJson {
     }
 
     /**
-     * Copies one value.
+     * Copies one JSON value in compact form.
      *
-     * @throws MalformedException when the bytes are no JSON value
+     * @throws MalformedException if the bytes are not a JSON value
      */
     static void compact(byte[] in, int offset, int length, ByteArraySink out) {
         if (RecentJson.contains(in, offset, length)) {
@@ -196,7 +196,7 @@ final class RawJson {
         }
     }
 
-    /** The next byte that is no space. */
+    /** Returns the next byte that is not whitespace. */
     private int next() {
         if (at < end && in[at] > ' ') {
             return in[at];

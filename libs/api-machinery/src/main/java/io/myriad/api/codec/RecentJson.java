@@ -3,8 +3,8 @@ package io.myriad.api.codec;
 import java.util.Arrays;
 
 /**
- * Raw JSON that was checked recently and is written unchanged. Neighbours in a list are often the work of one program, and
- * have the same managed fields. Comparing them takes a twentieth of the time of checking.
+ * A cache of raw JSON values that were recently validated and need no changes. Adjacent list items often come from one
+ * controller and have the same managed fields, and comparing them is twenty times faster than validating them.
  */
 final class RecentJson {
     private static final int PLACES = 64;
@@ -14,11 +14,12 @@ final class RecentJson {
     private RecentJson() {}
 
     static boolean contains(byte[] in, int offset, int length) {
-        // By length: texts that differ all the time, such as those that name an address, leave others alone.
+        // Slots are chosen by length, so that values that always differ, such as those with an IP address, do not evict
+        // the others.
         return CHECKED.find(length % PLACES, in, offset, offset + length) != null;
     }
 
-    /** Keeps a text that was checked, if it was written unchanged. */
+    /** Caches a validated value if compacting it did not change it. */
     static void add(byte[] in, int offset, int length, byte[] written, int start, int end) {
         if (length <= MAX_LENGTH && Arrays.equals(in, offset, offset + length, written, start, end)) {
             CHECKED.keep(length % PLACES, in, offset, offset + length, true);

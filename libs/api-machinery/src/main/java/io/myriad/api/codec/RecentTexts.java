@@ -5,19 +5,22 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Short texts that were decoded recently. Objects repeat each other's namespaces, labels and owners, and every informer in
- * a process decodes the same names and UIDs within moments. They share one string, which saves a third of the objects that
- * the garbage collector has to mark.
+ * Interns recently decoded short strings. Objects repeat namespaces, labels and owners, and every informer in a process
+ * decodes the same names and UIDs at about the same time. Sharing the strings saves a third of the objects that the
+ * garbage collector has to mark.
  */
 final class RecentTexts {
     private static final int PLACE_BITS = 14;
-    /** Names, UIDs, times and most label values are shorter; longer texts are rarely repeated. */
+    /**
+     * Maximum length of a cached string. Names, UIDs, timestamps and most label values fit; longer strings are rarely
+     * repeated.
+     */
     private static final int MAX_LENGTH = 64;
     private static final RecentValues<String> TEXTS = new RecentValues<>(1 << PLACE_BITS);
 
     private RecentTexts() {}
 
-    /** The text of these bytes, or null if they are not short ASCII. */
+    /** Returns the shared string for these bytes, or null if they are too long or not ASCII. */
     static @Nullable String find(byte[] source, int offset, int length) {
         if (length > MAX_LENGTH) {
             return null;

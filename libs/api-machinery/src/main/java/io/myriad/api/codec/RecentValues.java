@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that were made of bytes recently. One replaces another one with the same place. Places are read and written
- * without synchronization: entries are immutable, and a lost one is made again.
+ * A direct-mapped cache of values keyed by byte sequences: an entry replaces another in the same slot. Slots are
+ * accessed without synchronization, because entries are immutable and a lost one is recomputed.
  */
 final class RecentValues<T> {
     private record Entry<T>(byte[] bytes, T value) {}
@@ -18,7 +18,7 @@ final class RecentValues<T> {
         this.entries = new Entry[places];
     }
 
-    /** The value of the same bytes, or null. */
+    /** Returns the cached value for these bytes, or null. */
     @Nullable
     T find(int place, byte[] source, int start, int end) {
         Entry<T> known = entries[place];

@@ -1,11 +1,11 @@
 package io.myriad.api.codec;
 
 /**
- * Reads the pieces of a protobuf message that is as encoders write it; anything else ends in the one
- * {@link IrregularException}, which has no details: callers that catch it use the general reader. Not safe for threads.
+ * Reads protobuf messages in the canonical encoding that upstream's encoders write. Any other input throws a
+ * preallocated {@link IrregularException}, and the caller falls back to the general reader. Not thread-safe.
  */
 abstract class RegularWire {
-    /** Bytes that are not as encoders write them. Made once, without a stack trace. */
+    /** Signals a non-canonical encoding. A single instance without a stack trace is reused. */
     static final class IrregularException extends RuntimeException {
         private static final long serialVersionUID = 1L;
         static final IrregularException INSTANCE = new IrregularException();

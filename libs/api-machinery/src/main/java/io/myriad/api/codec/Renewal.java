@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.schema.ObjectType;
 
 /**
- * Updates of an object in which only one time is new, as holders of a Lease send them every few seconds. They are made on
- * the encoded object: holders send back what they got, so that all but that time has been looked at before.
+ * A fast path for updates that change only one timestamp, such as the {@code renewTime} that the holder of a Lease
+ * updates every few seconds. It edits the encoded object: holders send back the bytes they received, so all other
+ * fields have already been validated.
  *
- * <p>The result is what the general way would store. That takes a sole manager that owns the time already: of managed
- * fields only its time changes then. Thread-safe.
+ * <p>The result equals that of a full update. This requires a single field manager that already owns the timestamp, so
+ * that only its time changes in the managed fields. Thread-safe.
  */
 public final class Renewal {
     private static final int NANOS_PER_MICRO = 1_000;
@@ -24,7 +25,7 @@ public final class Renewal {
 
     /**
      * @param type the type of the object
-     * @param field the path of the time, a {@code MicroTime}
+     * @param field the path of the {@code MicroTime} field
      */
     public Renewal(ObjectType type, String... field) {
         this.path = FieldPath.of(type, field).numbers();
@@ -34,21 +35,21 @@ public final class Renewal {
         }
     }
 
-    /** What a holder sends to renew: the object's message as it got it, but for the time. */
+    /** Returns a copy of the object's message with the timestamp set, for a holder to send as its renewal. */
     public byte[] with(byte[] object, Instant time) {
         return FieldSplice.set(object, new TimeMessage(time.getEpochSecond(), micros(time.getNano())).encoded(), path);
     }
 
     /**
-     * What an update makes of an object.
+     * Applies an update if it is only a renewal.
      *
-     * @param stored the object's message, with its resource version
-     * @param sent holds the message that a client sent, from {@code offset} on
-     * @param manager who sent it
-     * @param apiVersion in which version
-     * @param now when
-     * @return the message to store, without a resource version; null when the update is no renewal
-     * @throws MalformedException when what was sent is no message
+     * @param stored the object's protobuf message, with its resourceVersion
+     * @param sent contains the client's message, starting at {@code offset}
+     * @param manager the field manager of the request
+     * @param apiVersion the API version of the request
+     * @param now the time of the write
+     * @return the message to store, without a resourceVersion; null if the update is not a renewal
+     * @throws MalformedException if the client's message is invalid
      */
     public byte @Nullable [] apply(byte[] stored, byte[] sent, int offset, int length, String manager,
             String apiVersion, Instant now) {
@@ -72,7 +73,7 @@ public final class Renewal {
         return ResourceVersionSplice.protobuf(managed, 0, managed.length, 0);
     }
 
-    /** Whether the value is a time in the form in which it is stored. */
+    /** Whether the value is a canonically encoded {@code MicroTime}. */
     private static boolean isTime(byte[] value) {
         TimeMessage time = TimeMessage.read(value, 0, value.length);
         return time.seconds() > 0 && time.nanos() >= 0 && time.nanos() < NANOS_PER_SECOND
@@ -83,7 +84,10 @@ public final class Renewal {
         return nanos / NANOS_PER_MICRO * NANOS_PER_MICRO;
     }
 
-    /** Whether the object stays, and all that is known of its managers is that this one owns the time. */
+    /**
+     * Whether the object is not being deleted, and its only managed fields entry is this manager's and owns the
+     * timestamp.
+     */
     private boolean isManagedBy(byte[] object, String manager, String apiVersion) {
         long metadata = WireReader.find(object, 0, object.length, ObjectBytes.METADATA);
         if (metadata < 0) {

@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Sets {@code metadata.resourceVersion} in encoded objects, without decoding them. In protobuf the length of metadata
- * changes and can itself take another number of bytes, so the message is copied in pieces:
+ * Sets {@code metadata.resourceVersion} in encoded objects without decoding them. In protobuf this changes the length
+ * of the metadata, and possibly the size of its length prefix, so the message is copied in pieces:
  *
  * <pre>
- * fields before metadata | metadata: tag, length | its fields before | resourceVersion | all that follows
+ * fields before metadata | metadata tag, length | earlier metadata fields | resourceVersion | the rest
  * </pre>
  */
 public final class ResourceVersionSplice {
@@ -112,7 +112,7 @@ public final class ResourceVersionSplice {
         return at;
     }
 
-    /** How many digits the number has; none for 0, which is "not set". */
+    /** Returns the number of decimal digits; 0 for the value 0, which means "not set". */
     private static int decimalDigits(long value) {
         if (value < 0) {
             throw new IllegalArgumentException("resource version " + value);

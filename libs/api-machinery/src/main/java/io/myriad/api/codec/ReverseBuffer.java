@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Protobuf written from its end to its beginning, as gogo's encoder does: when a message's length is due, its content
- * already stands there, so nothing is measured beforehand. Not safe for threads.
+ * A buffer that writes protobuf back to front, like gogo's encoder. A message's content is written before its length
+ * prefix, so no sizes need to be computed in advance. Not thread-safe.
  */
 final class ReverseBuffer {
     private byte[] bytes;
@@ -21,7 +21,9 @@ final class ReverseBuffer {
         return bytes.length - start;
     }
 
-    /** What was written; the buffer's own array if that is full. Ends the use of this object. */
+    /**
+     * Returns the written bytes, without a copy if the buffer is exactly full. The buffer must not be used afterwards.
+     */
     byte[] finish() {
         return start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
     }
@@ -30,7 +32,7 @@ final class ReverseBuffer {
         varint((long) number << 3 | wireType);
     }
 
-    /** The length of what was written since {@code size() == end}, then the tag. */
+    /** Prepends the length of the bytes written since {@code size() == end}, and then the field's tag. */
     void lengthAndTag(int end, int number) {
         varint(size() - end);
         tag(number, WireReader.LENGTH_DELIMITED);

@@ -13,11 +13,12 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.schema.ObjectType;
 
 /**
- * What a reader makes of a part of objects. Objects with the same part share one value, and only the first of them is
- * decoded: the pods of a controller differ in few fields. Those used last are kept. Thread-safe.
+ * Caches a value that is derived from some fields of an object. Objects that are equal in these fields, such as the
+ * pods of one controller, share the value, and only the first is decoded. Least recently used values are evicted.
+ * Thread-safe.
  */
 public final class SharedParts<T> {
-    /** Encoded parts that are kept. */
+    /** Maximum total size of the cache keys (encoded fields). */
     private static final int KEPT_BYTES_MAX = 8 << 20;
 
     private final ObjectType type;
@@ -25,10 +26,10 @@ public final class SharedParts<T> {
     private final Function<JsonNode, T> reader;
     private final Map<Part, T> kept = new LinkedHashMap<>(16, 0.75f, true);
     private int keptBytes;
-    /** Where parts are cut to: nearly all are known already. Guarded by {@link #kept}. */
+    /** Reusable buffer for the cache key, since nearly all lookups are hits. Guarded by {@link #kept}. */
     private final ByteArraySink scratch = new ByteArraySink();
 
-    /** The beginning of an array. */
+    /** A cache key: the first {@code length} bytes of an array. */
     private record Part(byte[] bytes, int length, int hash) {
         static Part of(ByteArraySink sink) {
             CRC32C hash = new CRC32C();
@@ -52,11 +53,11 @@ public final class SharedParts<T> {
     }
 
     /**
-     * Shares what a reader makes.
+     * Creates a cache.
      *
      * @param type the type of the objects
-     * @param part all that the reader looks at
-     * @param reader gets an object with at least that
+     * @param part all fields that the reader accesses
+     * @param reader computes the value from an object that has at least these fields
      */
     public SharedParts(ObjectType type, FieldMask part, Function<JsonNode, T> reader) {
         this.type = type;
@@ -64,7 +65,7 @@ public final class SharedParts<T> {
         this.reader = reader;
     }
 
-    /** The value of an object. */
+    /** Returns the shared value for an object, computing it on a miss. */
     public T of(ObjectBytes object) {
         if (object.isJson()) {
             return reader.apply(object.view(type).tree());

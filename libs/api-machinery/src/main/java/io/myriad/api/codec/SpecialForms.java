@@ -13,17 +13,17 @@ import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 
-/** Values whose JSON is not the protobuf message's: their canonical texts and zero values. */
+/** Canonical strings and zero values of the types with custom JSON marshalling, such as timestamps and quantities. */
 final class SpecialForms {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private SpecialForms() {}
 
     /**
-     * The canonical text of a time, duration or quantity; null for the time that means "not set".
+     * Returns the canonical string of a timestamp, duration or quantity; null for the zero time, which means "not set".
      *
-     * @throws java.time.DateTimeException when the text is no time
-     * @throws IllegalArgumentException when the text is no duration or quantity
+     * @throws java.time.DateTimeException if the string is not a valid timestamp
+     * @throws IllegalArgumentException if the string is not a valid duration or quantity
      */
     static @Nullable JsonNode canonical(ObjectType.Form form, String text) {
         return switch (form) {
@@ -47,7 +47,7 @@ final class SpecialForms {
         return time.getEpochSecond() == Timestamps.ZERO_SECONDS && time.getNano() == 0;
     }
 
-    /** What JSON shows for a value that was never set. */
+    /** Returns the JSON form of a shape's zero value. */
     static JsonNode zero(Shape shape) {
         return switch (shape) {
             case Shape.Scalar scalar -> switch (scalar.kind()) {
@@ -72,7 +72,10 @@ final class SpecialForms {
         };
     }
 
-    /** Where Go's decoder stops in a text that is no base64: in groups of four characters, which line breaks may divide. */
+    /**
+     * Returns the offset at which Go's decoder fails on invalid base64. It reads groups of four characters and skips
+     * line breaks.
+     */
     static int base64End(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         int group = 0;
@@ -104,7 +107,7 @@ final class SpecialForms {
         return i;
     }
 
-    /** The text with each single surrogate replaced by U+FFFD. */
+    /** Replaces each unpaired surrogate by U+FFFD. */
     static String replaceSingleSurrogates(String text) {
         StringBuilder out = new StringBuilder(text.length());
         text.codePoints().forEach(point -> out

@@ -1,6 +1,6 @@
 package io.myriad.api.codec;
 
-/** A {@code Time} or {@code MicroTime} as it is encoded. */
+/** The protobuf message of a {@code Time} or {@code MicroTime}. */
 record TimeMessage(long seconds, int nanos) {
     static TimeMessage read(byte[] data, int offset, int length) {
         long seconds = 0;
@@ -25,7 +25,7 @@ record TimeMessage(long seconds, int nanos) {
         return out.finish();
     }
 
-    /** Writes it over another one; false if that is not as long. */
+    /** Overwrites an encoded time in place; returns false if the encoded lengths differ. */
     boolean replace(byte[] data, int offset, int length) {
         byte[] encoded = encoded();
         if (encoded.length != length) {

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** A view of what has been decoded. */
+/** A view of a decoded JSON tree. */
 final class TreeView extends ObjectView {
     static final ObjectView ABSENT = new TreeView(MissingNode.getInstance());
 

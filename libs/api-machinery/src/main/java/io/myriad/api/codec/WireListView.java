@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.WireLayout.Cardinality;
 import io.myriad.api.schema.WireLayout.Slot;
 
-/** A view of a list or a map, whose elements are fields of one number in the message around it. */
+/** A view of a protobuf list or map: the repeated field with one number in the enclosing message. */
 final class WireListView extends ObjectView {
     private static final int KEY = 1;
     private static final int VALUE = 2;

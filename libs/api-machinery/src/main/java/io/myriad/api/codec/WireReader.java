@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the fields of a protobuf message in place. {@link #next()} goes to the next field and reads its value's place;
- * the accessors then describe that field. Groups are skipped. Not safe for threads.
+ * Iterates over the fields of a protobuf message in place. {@link #next()} advances to the next field, and the
+ * accessors then describe that field. Groups are skipped. Not thread-safe.
  *
  * <pre>{@code
  * WireReader reader = new WireReader(bytes, offset, length);
@@ -35,7 +35,7 @@ public final class WireReader {
     private int offset;
     private long value;
 
-    /** A reader of the message that an array is. */
+    /** Creates a reader of the message that fills the array. */
     public WireReader(byte[] data) {
         this(data, 0, data.length);
     }
@@ -49,10 +49,10 @@ public final class WireReader {
     }
 
     /**
-     * Goes to the next field.
+     * Advances to the next field.
      *
      * @return false at the end of the message
-     * @throws MalformedException when the bytes are no message
+     * @throws MalformedException if the message is malformed
      */
     public boolean next() {
         while (position < limit) {
@@ -144,32 +144,30 @@ public final class WireReader {
         throw new MalformedException("proto: integer overflow");
     }
 
-    /** The field's number. */
     public int fieldNumber() {
         return fieldNumber;
     }
 
-    /** The field's wire type. */
     public int wireType() {
         return wireType;
     }
 
-    /** Where the field's tag begins. */
+    /** Returns the offset of the field's tag. */
     public int fieldOffset() {
         return fieldOffset;
     }
 
-    /** Where the value begins: behind the length of a length-delimited field. */
+    /** Returns the offset of the field's value, after any length prefix. */
     public int offset() {
         return offset;
     }
 
-    /** How many bytes the value has. */
+    /** Returns the length of the field's value in bytes. */
     public int length() {
         return position - offset;
     }
 
-    /** Where the next field begins. */
+    /** Returns the offset of the next field. */
     public int end() {
         return position;
     }
@@ -179,47 +177,47 @@ public final class WireReader {
         return value;
     }
 
-    /** Refuses a field of another wire type than {@code expected}. */
+    /** Throws unless the field has the expected wire type. */
     public void require(int expected) {
         if (wireType != expected) {
             throw new MalformedException("proto: wrong wireType = " + wireType + " for field " + fieldNumber);
         }
     }
 
-    /** The value of a varint field; refuses other fields. */
+    /** Returns the value of a varint field; throws for other wire types. */
     public long number() {
         require(VARINT);
         return value;
     }
 
-    /** The value of a boolean field; refuses other fields. */
+    /** Returns the value of a boolean field; throws for other wire types. */
     public boolean flag() {
         return number() != 0;
     }
 
-    /** A copy of the content of a length-delimited field; refuses other fields. */
+    /** Returns a copy of a length-delimited field's content; throws for other wire types. */
     public byte[] bytes() {
         require(LENGTH_DELIMITED);
         return Arrays.copyOfRange(data, offset, position);
     }
 
-    /** A reader of the message in a length-delimited field; refuses other fields. */
+    /** Returns a reader of the message in a length-delimited field; throws for other wire types. */
     public WireReader message() {
         require(LENGTH_DELIMITED);
         return new WireReader(data, offset, length());
     }
 
-    /** The array that is read, not a copy. */
+    /** Returns the underlying array without copying it. */
     public byte[] array() {
         return data;
     }
 
-    /** A part of an array of bytes. */
+    /** A range of a byte array. */
     public record Slice(byte[] data, int offset, int length) {}
 
     /**
-     * The bytes of the length-delimited field that {@code path} leads to, or null where a message lacks it; the last
-     * occurrence counts.
+     * Returns the content of the length-delimited field at a path, or null if it is absent. The last occurrence of each
+     * field is used.
      *
      * @param path field numbers, outermost first
      */
@@ -237,7 +235,10 @@ public final class WireReader {
         return new Slice(data, from, size);
     }
 
-    /** The place of the last length-delimited field of this number: offset in the high, length in the low half; or -1. */
+    /**
+     * Returns the location of the last length-delimited field with this number, with the offset in the high and the
+     * length in the low 32 bits; -1 if it is absent.
+     */
     static long find(byte[] data, int offset, int length, int number) {
         WireReader reader = new WireReader(data, offset, length);
         long found = -1;

@@ -9,7 +9,10 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout.Slot;
 import io.myriad.api.value.Timestamps;
 
-/** A view of a protobuf value that JSON has as a scalar or in a special form. Texts, numbers and times are read in place. */
+/**
+ * A view of a protobuf value that is a scalar or a special form in JSON. Strings, numbers and timestamps are read in
+ * place.
+ */
 final class WireValue extends DecodedView {
     private final Slot slot;
     private final byte[] data;
@@ -18,7 +21,7 @@ final class WireValue extends DecodedView {
     /** The value of a varint or fixed field. */
     private final long number;
 
-    /** The value at which a reader is. */
+    /** Creates a view of the reader's current field. */
     WireValue(Slot slot, byte[] data, WireReader wire) {
         this.slot = slot;
         this.data = data;
@@ -34,7 +37,7 @@ final class WireValue extends DecodedView {
                 : ProtobufReader.scalar(slot, data, offset, length, number));
     }
 
-    /** Whether protobuf has a zero that JSON leaves out. */
+    /** Whether this is a zero value that protobuf encodes but JSON omits. */
     boolean isZero() {
         return switch (slot.value()) {
             case STRING, BYTES -> length == 0;

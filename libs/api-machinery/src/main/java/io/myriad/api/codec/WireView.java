@@ -12,13 +12,15 @@ import io.myriad.api.schema.WireLayout;
 import io.myriad.api.schema.WireLayout.Cardinality;
 import io.myriad.api.schema.WireLayout.Slot;
 
-/** A view of a protobuf message. The first question finds out where each field is; only those asked for are decoded. */
+/** A view of a protobuf message. The first access locates all fields; only accessed fields are decoded. */
 final class WireView extends ObjectView {
     private final byte[] data;
     private final int offset;
     private final int length;
     private final ObjectType type;
-    /** For each slot where its first field begins and its last one ends; zeros where there is none. */
+    /**
+     * For each slot, the start offset of its first occurrence and the end offset of its last; zeros if it is absent.
+     */
     private int @Nullable [] spans;
 
     WireView(byte[] data, int offset, int length, ObjectType type) {
@@ -86,7 +88,7 @@ final class WireView extends ObjectView {
         return slot.leftOutWhenZero() && found instanceof WireValue value && value.isZero() ? TreeView.ABSENT : found;
     }
 
-    /** The value at which a reader is: a field's, a list element's or that of a map's entry. */
+    /** Returns a view of the reader's current value: a field, a list element, or the value of a map entry. */
     static ObjectView value(Slot slot, byte[] data, WireReader wire) {
         wire.require(ProtobufReader.valueWireType(slot));
         return slot.value() == Field.WireType.MESSAGE && slot.messageType().form() == ObjectType.Form.OBJECT

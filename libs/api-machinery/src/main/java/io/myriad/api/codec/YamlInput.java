@@ -10,8 +10,8 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * The input of SnakeYAML's scanner, decoded at once. The library's reader copies all of the current token for each 1,024
- * characters that it reads, which is quadratic in the length of a scalar. Positions count UTF-16 units.
+ * The input of SnakeYAML's scanner, decoded at once. The library's reader copies all of the current token for each
+ * 1,024 characters that it reads, which is quadratic in the length of a scalar. Positions count UTF-16 units.
  */
 final class YamlInput extends StreamReader {
     private static final int[] NO_SNIPPET = {};

@@ -9,14 +9,14 @@ import tools.jackson.databind.node.ObjectNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Writes a JSON object whose last field is a long array, such as a list, as YAML. Only the elements that are being converted
- * are in memory.
+ * Writes a JSON object whose last field is a long array, such as a list, as YAML. Only the elements that are being
+ * converted are in memory.
  */
 public final class YamlList implements ConvertingSink {
     private final ByteSink sink;
-    /** The object without the array's elements. */
+    /** The enclosing object without the array's elements. */
     private final ByteArraySink frame = new ByteArraySink();
-    /** What comes behind the elements, once they have begun. */
+    /** The YAML that follows the elements; null until the first element is written. */
     private @Nullable String rest;
 
     public YamlList(ByteSink sink) {
@@ -42,7 +42,8 @@ public final class YamlList implements ConvertingSink {
             public void write(byte[] bytes, int offset, int length) {
                 int from = bytes[offset] == ',' ? offset + 1 : offset;
                 ObjectNode element = object(Arrays.copyOfRange(bytes, from, offset + length));
-                // An array at the left margin looks the same alone and as a field.
+                // Sequences are not indented, so an element has the same text at the top level as under a top-level
+                // key.
                 byte[] text = YamlText.write(JsonNodeFactory.instance.arrayNode().add(element));
                 to.write(text, 0, text.length);
             }

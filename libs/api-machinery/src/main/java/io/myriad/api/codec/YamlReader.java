@@ -31,14 +31,14 @@ import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
 
 /**
- * Reads YAML into a tree by the rules of upstream's library, which turns YAML 1.1 into JSON: {@code yes}, {@code on} and
- * {@code y} are booleans, {@code 0644} is octal, times stay texts, keys become texts, {@code <<} merges. Only the parser's
- * events are used: no tag makes an object. Aliases are copied, up to a bound.
+ * Reads YAML into a tree by the rules of sigs.k8s.io/yaml, which converts YAML 1.1 to JSON: {@code yes}, {@code on} and
+ * {@code y} are booleans, {@code 0644} is octal, timestamps stay strings, keys become strings, and {@code <<} merges.
+ * Only parser events are used, so tags never instantiate objects. Aliases are expanded up to a limit.
  */
 public final class YamlReader {
-    /** Values that aliases may add to a document, and entries that merge keys may copy. */
+    /** Maximum number of values that alias expansion and merge keys may add to a document. */
     private static final int MAX_ALIASED_VALUES = 100_000;
-    /** Letters that aliases may add to a document: as many as the largest request has bytes. */
+    /** Maximum number of characters that alias expansion may add to a document; equal to the request size limit. */
     private static final int MAX_ALIASED_LETTERS = 3 << 20;
     private static final String STR_TAG = "tag:yaml.org,2002:str";
     private static final String BINARY_TAG = "tag:yaml.org,2002:binary";
@@ -61,7 +61,7 @@ public final class YamlReader {
     /**
      * Reads the first document.
      *
-     * @throws StatusException 400 when the text is no YAML, no mapping, or has a key twice
+     * @throws StatusException 400 if the text is invalid YAML, is not a mapping, or has a duplicate key
      */
     public static ObjectNode read(byte[] yaml) {
         return guarded(yaml, reader -> {
@@ -72,9 +72,9 @@ public final class YamlReader {
     }
 
     /**
-     * Reads all documents, of any type; empty ones are left out.
+     * Reads all non-empty documents, of any type.
      *
-     * @throws StatusException 400 when the text is no YAML, or has a key twice
+     * @throws StatusException 400 if the text is invalid YAML or has a duplicate key
      */
     public static List<JsonNode> readAll(byte[] yaml) {
         return guarded(yaml, reader -> {
@@ -90,10 +90,10 @@ public final class YamlReader {
     }
 
     /**
-     * Reads the first document as {@link JsonReader#read} reads JSON; keys that occur twice are among the problems. An
-     * empty document is an empty object.
+     * Reads the first document as {@link JsonReader#read} reads JSON; duplicate keys are reported as strict decoding
+     * errors. An empty document is an empty object.
      *
-     * @throws StatusException 400 when the text is no YAML, no mapping, or a value has the wrong type
+     * @throws StatusException 400 if the text is invalid YAML or not a mapping, or a value has the wrong type
      */
     public static JsonReader.Parsed read(byte[] yaml, @Nullable ObjectType type) {
         return guarded(yaml, reader -> {
@@ -124,7 +124,7 @@ public final class YamlReader {
             }
             throw failure(null, String.valueOf(wrong.getMessage()).lines().findFirst().orElse(""));
         } catch (NumberFormatException wrong) {
-            // The parser's own slip over escapes that lack their digits.
+            // SnakeYAML throws this for an escape sequence without its digits.
             throw failure(null, "found unexpected characters in an escape sequence");
         }
     }
@@ -147,7 +147,7 @@ public final class YamlReader {
                 Status.badRequest("yaml: " + (at == null ? "" : "line " + (at.getLine() + 1) + ": ") + problem));
     }
 
-    /** The next document's content; null at the stream's end. */
+    /** Returns the next document, or null at the end of the stream. */
     private @Nullable JsonNode nextDocument() {
         while (true) {
             Event event = parser.getEvent();
@@ -280,7 +280,7 @@ public final class YamlReader {
         return node;
     }
 
-    /** The text whose bytes are there in base64, as Python's programs write byte strings. */
+    /** Decodes a base64 {@code !!binary} scalar, which Python programs write for byte strings, to a string. */
     private static String binary(String value) {
         try {
             return new String(Base64.getDecoder().decode(value.replaceAll("[\r\n]", "")), StandardCharsets.UTF_8);

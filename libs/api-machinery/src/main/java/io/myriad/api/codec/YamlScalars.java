@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** What plain YAML scalars mean, by YAML 1.1 as upstream's library reads it and then writes as JSON. */
+/** Resolves YAML 1.1 scalars to JSON values, as sigs.k8s.io/yaml does. */
 final class YamlScalars {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Set<String> TRUE = Set.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On",
@@ -26,7 +26,7 @@ final class YamlScalars {
 
     private YamlScalars() {}
 
-    /** The value of a plain scalar without a tag. */
+    /** Resolves a plain scalar without a tag. */
     static JsonNode resolve(String text) {
         if (NULL.contains(text)) {
             return NODES.nullNode();
@@ -38,7 +38,7 @@ final class YamlScalars {
         return number != null ? number : NODES.stringNode(text);
     }
 
-    /** The value of a scalar with a tag; null where the text does not fit the tag. Unknown tags leave a text. */
+    /** Resolves a tagged scalar; returns null if the text does not match the tag. Unknown tags yield a string. */
     static @Nullable JsonNode resolve(String tag, String text) {
         JsonNode value = resolve(text);
         return switch (tag) {
@@ -50,7 +50,7 @@ final class YamlScalars {
         };
     }
 
-    /** The text of a number that is a map's key; null for whole numbers that fit no {@code long}. */
+    /** Converts a numeric mapping key to a string; returns null for integers that do not fit a {@code long}. */
     static @Nullable String numberKey(String text) {
         String plain = text.replace("_", "");
         JsonNode whole = plain.charAt(0) == '.' ? null : integer(plain);
@@ -60,7 +60,7 @@ final class YamlScalars {
         return shortFloat(Float.parseFloat(plain));
     }
 
-    /** A single-precision number with the fewest digits; with an exponent below 1e-4 and from 1e6 upwards. */
+    /** Formats a float with the fewest digits, using an exponent below 1e-4 and from 1e6 upwards. */
     private static String shortFloat(float value) {
         if (value == 0) {
             return 1 / value < 0 ? "-0" : "0";
@@ -93,7 +93,7 @@ final class YamlScalars {
         return Double.isInfinite(value) ? null : number(value);
     }
 
-    /** A number as it comes out of JSON text: whole ones lose their point. */
+    /** Converts a double as a JSON round trip would: whole numbers become integers. */
     private static JsonNode number(double value) {
         return value == Math.rint(value) && Math.abs(value) < 0x1p63
                 ? JsonReader.number((long) value)

@@ -11,11 +11,11 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 
-/** Writes trees as YAML in block style with sorted keys, as upstream's converter from JSON does. */
+/** Writes trees as YAML in block style with sorted keys, like upstream's JSON-to-YAML converter. */
 public final class YamlText {
     private YamlText() {}
 
-    /** The text of a tree. */
+    /** Returns a tree as YAML in UTF-8. */
     public static byte[] write(JsonNode tree) {
         DumperOptions options = new DumperOptions();
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);

@@ -12,10 +12,10 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.JsonValues;
 
 /**
- * A value of a changed object beside the one that it replaces. Errors in what has not changed are forgiven, so that a
- * schema can become stricter without locking the objects that exist (KEP-4008). Fields correlate by name, elements by the
- * keys of their {@code map} list and never by their place. What cannot be correlated counts as unchanged when the nearest
- * value around it that can be is. Used by one thread.
+ * A value of an updated object paired with its old value, for validation ratcheting (KEP-4008): errors in unchanged
+ * values are ignored, so that a schema can become stricter without blocking updates of existing objects. Fields are
+ * correlated by name, and list elements by their {@code map} keys, never by index. A value that cannot be correlated is
+ * unchanged if its nearest correlated ancestor is. Not thread-safe.
  */
 public final class Correlated {
     private final JsonNode value;
@@ -28,7 +28,7 @@ public final class Correlated {
 
     /**
      * @param value the new value
-     * @param old the one that it replaces
+     * @param old the old value
      * @param schema the schema of both
      */
     public Correlated(JsonNode value, JsonNode old, Structural schema) {
@@ -42,12 +42,12 @@ public final class Correlated {
         this.nearest = nearest;
     }
 
-    /** A field of an object. */
+    /** Returns the correlation for a field of this object. */
     public Correlated field(String name) {
         return below(value.get(name), old.get(name), schema.field(name));
     }
 
-    /** An element of a list. */
+    /** Returns the correlation for an element of this list. */
     public Correlated element(int index) {
         JsonNode element = value.get(index);
         return below(element, element == null || nearest != null ? null : oldElement(element), schema.items());
@@ -86,7 +86,7 @@ public final class Correlated {
 
     private boolean isMapList() { return schema.listType().equals("map") && !schema.mapKeys().isEmpty(); }
 
-    /** The values of the list's keys; null when one is missing or no scalar. */
+    /** Returns the values of an element's map keys; null if one is missing or not a scalar. */
     private @Nullable List<Object> key(JsonNode element) {
         List<Object> key = new ArrayList<>(schema.mapKeys().size());
         for (String name : schema.mapKeys()) {
@@ -105,7 +105,7 @@ public final class Correlated {
         return key;
     }
 
-    /** Whether the value is what it was, and has no fields that the schema does not name. */
+    /** Whether the value equals the old one and has no fields that the schema does not specify. */
     public boolean isUnchanged() {
         if (nearest != null) {
             return nearest.isUnchanged();

@@ -29,9 +29,10 @@ public final class CustomSchema {
     /**
      * Compiles a schema.
      *
-     * @param typeName the name of the type of its objects
+     * @param typeName the name for the compiled type
      * @param schema the version's {@code openAPIV3Schema}, or a missing node
-     * @param preservesEverything whether nothing is pruned, as definitions from before v1 may demand
+     * @param preservesEverything whether pruning is disabled, as with {@code preserveUnknownFields} of v1beta1
+     *         definitions
      */
     public static CustomSchema compile(String typeName, JsonNode schema, boolean preservesEverything) {
         Structural structural = Structural.of(schema).asResource();
@@ -39,22 +40,21 @@ public final class CustomSchema {
                 preservesEverything);
     }
 
-    /** The structure, as that of a whole API object. */
+    /** Returns the structural schema of the whole resource. */
     public Structural structural() {
         return structural;
     }
 
-    /** The type for apply, patches and field selectors. */
+    /** Returns the type used for server-side apply, patches and field selectors. */
     public ObjectType type() {
         return type;
     }
 
     /**
-     * Gives an object its defaults, brings its metadata into form and takes away what the schema does not know, in
-     * place.
+     * Applies defaults, coerces the metadata and prunes unknown fields, in place.
      *
-     * @return what strict decoding has to say: {@code unknown field "spec.x"}
-     * @throws io.myriad.api.StatusException 400 when the metadata is none
+     * @return the strict decoding errors, such as {@code unknown field "spec.x"}
+     * @throws io.myriad.api.StatusException 400 if the metadata is malformed
      */
     public List<String> conform(ObjectNode object) {
         List<String> problems = conformApplied(object);
@@ -63,8 +63,8 @@ public final class CustomSchema {
     }
 
     /**
-     * The same for what server-side apply has merged. As in upstream, a null that is no value is not taken for absent there: it
-     * stays for {@link #check(ObjectNode)} to reject.
+     * Like {@link #conform}, for the result of a server-side apply. As in upstream, a null in a non-nullable field is
+     * not dropped, so that {@link #check(ObjectNode)} rejects it.
      */
     public List<String> conformApplied(ObjectNode object) {
         Defaulting.apply(object, structural);
@@ -81,7 +81,7 @@ public final class CustomSchema {
         return List.copyOf(problems);
     }
 
-    /** The same for an object from the store, where nobody is told. */
+    /** Like {@link #conform}, for an object read from storage. Unknown fields are not reported. */
     public void conformStored(ObjectNode object) {
         Defaulting.apply(object, structural);
         if (!preservesEverything) {
@@ -90,21 +90,21 @@ public final class CustomSchema {
         Defaulting.removeNulls(object, structural);
     }
 
-    /** Takes away what the schema does not know, and nothing else. */
+    /** Prunes unknown fields without defaulting or coercion. */
     public void prune(ObjectNode object) {
         if (!preservesEverything) {
             Pruning.prune(object, structural, null);
         }
     }
 
-    /** What is wrong with the values of an object and its lists. */
+    /** Validates an object's values and list types against the schema. */
     public List<FieldError> check(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>(rules.check(object, ""));
         errors.addAll(ListTypes.check(object, structural, ""));
         return errors;
     }
 
-    /** As {@link #check(ObjectNode)} for a change: values that have not changed may stay what they were. */
+    /** Validates an update with ratcheting: errors in unchanged values are ignored. */
     public List<FieldError> check(ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>(
                 rules.check(object, "", () -> new Correlated(object, old, structural)));
@@ -114,7 +114,7 @@ public final class CustomSchema {
         return errors;
     }
 
-    /** As {@link #check(ObjectNode, ObjectNode)} for a change of the status alone. */
+    /** Validates a status update with ratcheting. */
     public List<FieldError> checkStatus(ObjectNode object, ObjectNode old) {
         JsonNode status = object.get("status");
         ValueRules below = rules.field("status");

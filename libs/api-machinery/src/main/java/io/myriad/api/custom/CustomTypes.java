@@ -19,10 +19,10 @@ public final class CustomTypes {
     private CustomTypes() {}
 
     /**
-     * The type of a custom resource's objects.
+     * Compiles the type of a custom resource.
      *
-     * @param name the type's name, as OpenAPI documents have it
-     * @param schema the schema of a version
+     * @param name the type's name in OpenAPI documents
+     * @param schema the schema of one version
      */
     public static ObjectType compile(String name, Structural schema) {
         return resource(name, schema);
@@ -81,7 +81,7 @@ public final class CustomTypes {
             return new Shape.MapOf(schema.additional() == null ? new Shape.Any() : shape(schema.additional()), atomic);
         }
         if (schema.properties().isEmpty() && !atomic) {
-            // Apply takes any field here, and pruning takes it away again unless the schema preserves it.
+            // Server-side apply accepts any field here; pruning removes it later unless the schema preserves it.
             return new Shape.Any();
         }
         ObjectType type = new ObjectType("");

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Defaulting {
     private Defaulting() {}
 
-    /** Fills in a value in place, outer defaults first, so that they get the inner ones too. */
+    /** Applies defaults in place, top-down, so that a defaulted value gets its nested defaults too. */
     public static void apply(JsonNode value, @Nullable Structural schema) {
         if (schema == null) {
             return;
@@ -51,12 +51,12 @@ public final class Defaulting {
         return object.path(name);
     }
 
-    /** Removes fields that are null where null is no value and nothing stands for it. */
+    /** Removes null fields that are not nullable and have no default. */
     public static void removeNulls(JsonNode value, @Nullable Structural schema) {
         removeNulls(value, schema, true);
     }
 
-    /** The same only where the schema names no type, so that validation does not mind them. */
+    /** Like {@link #removeNulls}, but only for fields without a type, whose nulls validation would not reject. */
     static void removeUntypedNulls(JsonNode value, @Nullable Structural schema) {
         removeNulls(value, schema, false);
     }

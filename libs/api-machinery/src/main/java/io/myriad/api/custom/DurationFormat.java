@@ -9,7 +9,10 @@ import com.google.re2j.Pattern;
 
 import io.myriad.api.value.GoDuration;
 
-/** The format {@code duration}: as Go writes them, and as Scala does: {@code 1d}, {@code 2 weeks}, {@code 1 hour 5 minutes}. */
+/**
+ * The OpenAPI format {@code duration}: Go durations, and Scala-style ones such as {@code 1d}, {@code 2 weeks} or
+ * {@code 1 hour 5 minutes}.
+ */
 public final class DurationFormat {
     private static final Pattern PART = Pattern.compile("([0-9]+)\\s*([A-Za-zµ]+)");
     private static final long MILLISECOND = 1_000_000;
@@ -18,13 +21,16 @@ public final class DurationFormat {
             Map.entry("µs", 1000L), Map.entry("ms", MILLISECOND), Map.entry("s", SECOND), Map.entry("m", 60 * SECOND),
             Map.entry("h", 3600 * SECOND), Map.entry("hr", 3600 * SECOND), Map.entry("d", 86_400 * SECOND),
             Map.entry("w", 604_800 * SECOND), Map.entry("wk", 604_800 * SECOND));
-    /** What begins with one of these is the unit too: {@code secs}, {@code seconds}. */
+    /**
+     * Unit prefixes and their nanoseconds. Any word with the prefix is the unit, such as {@code secs} or
+     * {@code seconds}.
+     */
     private static final Map<String, Long> STEMS = Map.of("nano", 1L, "micro", 1000L, "milli", MILLISECOND, "sec",
             SECOND, "min", 60 * SECOND, "hour", 3600 * SECOND, "day", 86_400 * SECOND, "week", 604_800 * SECOND);
 
     private DurationFormat() {}
 
-    /** The duration in nanoseconds, or nothing when the text is none. */
+    /** Parses a duration to nanoseconds; returns empty if it is invalid. */
     public static OptionalLong parse(String text) {
         try {
             return OptionalLong.of(GoDuration.parse(text));
@@ -33,7 +39,7 @@ public final class DurationFormat {
         }
     }
 
-    /** The sum of all parts that have a unit; what stands between them does not matter. */
+    /** Sums all number-unit pairs in the text, ignoring anything between them. */
     private static OptionalLong parts(String text) {
         Matcher parts = PART.matcher(text);
         long sum = 0;

@@ -15,15 +15,15 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 
 /**
- * The metadata of custom resources and of whole API objects inside them: brought into the form that every kind's
- * metadata has, whatever the schema says.
+ * Coerces the metadata of custom resources and of embedded resources to a valid {@code ObjectMeta}, regardless of their
+ * schema.
  */
 public final class EmbeddedObjects {
     private static final String QUOTE = "\"";
 
     private EmbeddedObjects() {}
 
-    /** The type of an object of which only the metadata counts. */
+    /** Lazily loads the type {@code PartialObjectMetadata}. */
     private static final class Holder {
         static final ObjectType TYPE = type();
 
@@ -38,11 +38,11 @@ public final class EmbeddedObjects {
     }
 
     /**
-     * Brings the metadata of an object and of those inside it into form, in place.
+     * Coerces the metadata of an object and of its embedded resources, in place.
      *
-     * @param schema the schema of the object, which is a whole one itself
-     * @param problems takes what strict decoding has to say, such as {@code unknown field "metadata.x"}
-     * @throws StatusException 400 when metadata is none
+     * @param schema the schema of the whole resource
+     * @param problems receives strict decoding errors, such as {@code unknown field "metadata.x"}
+     * @throws StatusException 400 if any metadata is malformed
      */
     public static void coerce(JsonNode value, Structural schema, @Nullable List<String> problems) {
         coerce(value, schema, "", problems);

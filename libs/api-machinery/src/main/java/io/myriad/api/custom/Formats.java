@@ -18,10 +18,10 @@ public final class Formats {
     private static final Set<String> INTEGERS = Set.of("int32", "int64");
     private static final Set<String> NUMBERS = Set.of("float", "double");
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-    /** Addresses with leading zeros were taken by early versions of Go, and are in people's objects. */
+    /** IPv4 addresses with leading zeros. Early Go versions accepted them, so existing objects contain them. */
     private static final Pattern SLOPPY_IPV4 = Pattern.compile("0*" + OCTET + "(\\.0*" + OCTET + "){3}");
     private static final Pattern STRICT_IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
-    /** What a part of a host's name is made of: letters and symbols of any script, and digits. */
+    /** A character of a hostname label: a letter or symbol of any script, or a digit. */
     private static final String HOST = "[\\p{L}\\p{S}0-9]";
     private static final Pattern HOSTNAME = Pattern.compile(HOST + "-?" + HOST + "{0,62}|(" + HOST
             + "([\\p{L}\\p{S}0-9-]{0,61}" + HOST + ")?\\.)+\\p{L}{2,63}");
@@ -66,7 +66,7 @@ public final class Formats {
     }
 
     /**
-     * Whether a format means something.
+     * Whether a format is validated for a type.
      *
      * @param type the schema's type, or empty
      */
@@ -83,13 +83,13 @@ public final class Formats {
         return format.replace("-", "");
     }
 
-    /** Whether a text has a format; every text has an unknown one. */
+    /** Whether a string matches a format. Unknown formats match everything. */
     public static boolean matches(String format, String value) {
         Predicate<String> known = TEXTS.get(normal(format));
         return known == null || known.test(value);
     }
 
-    /** Hardware addresses have 6, 8 or 20 bytes with the same separator between them. */
+    /** Builds a pattern for MAC addresses of 6, 8 or 20 bytes with a consistent separator. */
     private static String mac(String part) {
         String last = part.substring(0, part.length() - 1);
         return "((" + part + "){5}|(" + part + "){7}|(" + part + "){19})" + last;
@@ -100,7 +100,7 @@ public final class Formats {
                 && Arrays.stream(value.split("\\.")).allMatch(part -> Names.utf8Length(part) <= 63);
     }
 
-    /** Whether a text is an IPv4 address without leading zeros. */
+    /** Whether a string is an IPv4 address without leading zeros. */
     static boolean isStrictIpv4(String value) {
         return STRICT_IPV4.matcher(value).matches();
     }
@@ -109,7 +109,7 @@ public final class Formats {
         return SLOPPY_IPV4.matcher(value).matches() || value.indexOf('.') >= 0 && isIpv6(value, SLOPPY_IPV4);
     }
 
-    /** @param embedded what an IPv4 address at its end looks like */
+    /** @param embedded the pattern for an IPv4 address at the end of the IPv6 address */
     private static boolean isIpv6(String value, Pattern embedded) {
         String hex = value;
         int limit = 8;
@@ -133,7 +133,7 @@ public final class Formats {
         return groups >= 0 && (gap < 0 ? groups == limit : groups < limit);
     }
 
-    /** How many groups of hexadecimal digits there are, far below zero when it is none. */
+    /** Counts the colon-separated hexadecimal groups; returns a large negative number if one is invalid. */
     private static int groups(String text) {
         if (text.isEmpty()) {
             return 0;
@@ -192,7 +192,7 @@ public final class Formats {
         return sum % 10 == 0;
     }
 
-    /** The digits of the big issuers' numbers, with the check digit of Luhn's algorithm. */
+    /** Whether a string is a card number of a major issuer with a valid Luhn check digit. */
     private static boolean isCreditCard(String value) {
         String digits = value.replaceAll("[^0-9]+", "");
         if (!CREDIT_CARD.matcher(digits).matches()) {

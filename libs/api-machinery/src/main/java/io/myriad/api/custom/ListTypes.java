@@ -15,7 +15,7 @@ import io.myriad.api.FieldError;
 public final class ListTypes {
     private ListTypes() {}
 
-    /** What is wrong with the lists in a value. */
+    /** Validates all lists nested in a value. */
     public static List<FieldError> check(JsonNode value, Structural schema, String path) {
         List<FieldError> errors = new ArrayList<>();
         check(value, schema, path, errors);
@@ -67,7 +67,7 @@ public final class ListTypes {
         unique(keys, path, errors);
     }
 
-    /** Reports each value that was there before, once. */
+    /** Reports each duplicated value once. */
     private static void unique(List<JsonNode> values, String path, List<FieldError> errors) {
         Set<JsonNode> seen = new HashSet<>();
         Set<JsonNode> reported = new HashSet<>();

@@ -1,8 +1,8 @@
 package io.myriad.api.custom;
 
 /**
- * The format {@code email}: one address as RFC 5322 has it and Go's {@code mail.ParseAddress} reads it, perhaps with a
- * name, such as {@code Ann <a@example.com>}. Used once.
+ * The OpenAPI format {@code email}: one RFC 5322 address as Go's {@code mail.ParseAddress} accepts it, optionally with
+ * a display name, such as {@code Ann <a@example.com>}. An instance parses one string.
  */
 final class MailAddress {
     private static final int NONE = -1;
@@ -19,7 +19,10 @@ final class MailAddress {
         return address.addresses(true) == 1 && address.skipComments() && address.atEnd();
     }
 
-    /** Reads a mailbox, or a group where one may be; how many addresses it has, or {@link #NONE}. */
+    /**
+     * Parses a mailbox, or a group if {@code groups} is true; returns the number of addresses, or {@link #NONE} if
+     * invalid.
+     */
     private int addresses(boolean groups) {
         skipSpace();
         if (atEnd()) {
@@ -60,7 +63,7 @@ final class MailAddress {
         return NONE;
     }
 
-    /** An address without a name. */
+    /** Parses an {@code addr-spec}: an address without a display name. */
     private boolean plain() {
         skipSpace();
         int start = at;
@@ -82,7 +85,7 @@ final class MailAddress {
         return Formats.matches("ipv6", address) || Formats.isStrictIpv4(address);
     }
 
-    /** Words, of which each is an atom or quoted. */
+    /** Parses a {@code phrase}: a sequence of atoms and quoted strings. */
     private boolean phrase() {
         int words = 0;
         while (true) {
@@ -147,7 +150,7 @@ final class MailAddress {
         return true;
     }
 
-    /** The rest of a comment, which may have others in it. */
+    /** Parses the rest of a comment, including nested comments. */
     private boolean comment() {
         for (int depth = 1; depth > 0; at++) {
             if (atEnd()) {

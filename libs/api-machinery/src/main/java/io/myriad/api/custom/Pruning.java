@@ -19,7 +19,7 @@ public final class Pruning {
     /**
      * Prunes a value in place.
      *
-     * @param unknown takes the paths of what was taken away, or null
+     * @param unknown receives the paths of the pruned fields; may be null
      */
     public static void prune(JsonNode value, @Nullable Structural schema, @Nullable List<String> unknown) {
         new Pruning(unknown).prune(value, schema);
@@ -72,7 +72,9 @@ public final class Pruning {
         }
     }
 
-    /** Below a schema that keeps unknown fields only what it names is pruned. */
+    /**
+     * Prunes below {@code x-kubernetes-preserve-unknown-fields}, where only specified properties are pruned further.
+     */
     private void pruneKnown(JsonNode value, Structural schema) {
         if (value instanceof ObjectNode object) {
             for (String name : List.copyOf(object.propertyNames())) {

@@ -13,22 +13,23 @@ import tools.jackson.databind.node.ObjectNode;
  * A structural schema: the part of a schema that describes the structure of values, without the keywords that only
  * validate. Immutable.
  *
- * @param source the schema as the definition has it; nobody changes it
- * @param type {@code object}, {@code array}, {@code string}, {@code integer}, {@code number}, {@code boolean}, or
- *        empty
+ * @param source the original schema from the CustomResourceDefinition; must not be modified
+ * @param type {@code object}, {@code array}, {@code string}, {@code integer}, {@code number}, {@code boolean}, or empty
  * @param properties the schemas of an object's fields
  * @param items the schema of an array's elements, or null
- * @param additional the schema of fields that {@code properties} does not name, or null
- * @param permitsAdditional whether such fields are kept; validation refuses them where the definition forbids them
- * @param nullable whether null is a value
- * @param defaultValue what stands for an absent value, or null
- * @param preservesUnknown whether unknown fields are kept
- * @param embedded whether the object is a whole API object with {@code apiVersion}, {@code kind} and {@code metadata}
- * @param intOrString whether integers and strings are values
- * @param listType {@code atomic}, {@code set}, {@code map}, or empty
- * @param mapKeys the fields that tell the elements of a {@code map} list apart
- * @param mapType {@code atomic}, {@code granular}, or empty
- * @param rules the rules in CEL
+ * @param additional the schema in {@code additionalProperties}, or null
+ * @param permitsAdditional whether additional properties survive pruning; validation rejects them if the definition
+ *         forbids them
+ * @param nullable whether null is a valid value
+ * @param defaultValue the default for an absent value, or null
+ * @param preservesUnknown {@code x-kubernetes-preserve-unknown-fields}
+ * @param embedded {@code x-kubernetes-embedded-resource}: whether the object has {@code apiVersion}, {@code kind} and
+ *         {@code metadata}
+ * @param intOrString {@code x-kubernetes-int-or-string}
+ * @param listType {@code x-kubernetes-list-type}: {@code atomic}, {@code set}, {@code map}, or empty
+ * @param mapKeys {@code x-kubernetes-list-map-keys}
+ * @param mapType {@code x-kubernetes-map-type}: {@code atomic}, {@code granular}, or empty
+ * @param rules the CEL rules in {@code x-kubernetes-validations}
  */
 public record Structural(JsonNode source, String type, Map<String, Structural> properties, @Nullable Structural items,
         @Nullable Structural additional, boolean permitsAdditional, boolean nullable,
@@ -36,19 +37,21 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         String listType, List<String> mapKeys, String mapType, List<Rule> rules) {
 
     /**
-     * A rule in CEL.
+     * A CEL validation rule from {@code x-kubernetes-validations}.
      *
-     * @param expression what must be true
-     * @param message what a violation says, or empty
-     * @param messageExpression makes the message, or empty
+     * @param expression the expression that must be true
+     * @param message the error message, or empty
+     * @param messageExpression an expression that computes the error message, or empty
      * @param reason the reason of the error, such as {@code FieldValueForbidden}, or empty
-     * @param fieldPath the field below that the error names, or empty
-     * @param optionalOldSelf whether the rule holds for new values too, or null when the definition does not say
+     * @param fieldPath the relative path of the field to report, or empty
+     * @param optionalOldSelf whether a transition rule also runs when there is no old value; null if unset
      */
     public record Rule(String expression, String message, String messageExpression, String reason, String fieldPath,
             @Nullable Boolean optionalOldSelf) {}
 
-    /** Reads a schema. What the structural rules forbid is ignored here: definitions are validated before. */
+    /**
+     * Parses a schema. Violations of the structural rules are ignored, because definitions are validated beforehand.
+     */
     public static Structural of(JsonNode schema) {
         Map<String, Structural> properties = new LinkedHashMap<>();
         schema.path("properties").forEachEntry((name, property) -> properties.put(name, of(property)));
@@ -90,7 +93,10 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         return List.copyOf(strings);
     }
 
-    /** The same schema as that of a whole API object, whose {@code apiVersion}, {@code kind} and metadata are implied. */
+    /**
+     * Returns this schema for the root of a resource, where {@code apiVersion}, {@code kind} and {@code metadata} are
+     * implicit.
+     */
     public Structural asResource() {
         return embedded
                 ? this
@@ -98,19 +104,19 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
                         defaultValue, preservesUnknown, true, intOrString, listType, mapKeys, mapType, rules);
     }
 
-    /** The schema of a field of an object, or null where there is none. */
+    /** Returns the schema of an object's field, or null if it has none. */
     public @Nullable Structural field(String name) {
         Structural property = properties.get(name);
         return property != null ? property : additional;
     }
 
-    /** Whether any rule stands in this schema or below. */
+    /** Whether this schema or any nested one has CEL rules. */
     public boolean hasRules() {
         return !rules.isEmpty() || properties.values().stream().anyMatch(Structural::hasRules)
                 || items != null && items.hasRules() || additional != null && additional.hasRules();
     }
 
-    /** Whether the name is one of the three fields that every API object has. */
+    /** Whether the name is {@code apiVersion}, {@code kind} or {@code metadata}. */
     public static boolean isMeta(String name) {
         return switch (name) {
             case "apiVersion", "kind", "metadata" -> true;
@@ -118,12 +124,12 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         };
     }
 
-    /** Whether a value of this schema, null included, counts as absent. */
+    /** Whether a value is null although this schema is not nullable. */
     boolean isUnwantedNull(JsonNode value) {
         return value.isNull() && !nullable;
     }
 
-    /** An object's value at a path of names, or a missing node. */
+    /** Returns the value at a path of field names, or a missing node. */
     public static JsonNode at(ObjectNode object, List<String> path) {
         JsonNode node = object;
         for (String name : path) {

@@ -23,7 +23,7 @@ import io.myriad.api.value.JsonValues;
  */
 public final class ValueRules {
     private static final String WHERE = " in body ";
-    /** The steps of {@link io.myriad.api.regex.Regex} that validating one object may take. */
+    /** Maximum number of {@link io.myriad.api.regex.Regex} steps for validating one object. */
     private static final long MAX_PATTERN_STEPS = 300_000_000;
 
     private final JsonNode schema;
@@ -66,7 +66,7 @@ public final class ValueRules {
         this.not = below(schema.path("not"));
     }
 
-    /** Compiles a schema. Its patterns are compiled when they are used; one that is invalid matches nothing. */
+    /** Compiles a schema. Its patterns are compiled on use; an invalid pattern matches nothing. */
     public static ValueRules of(JsonNode schema) {
         return new ValueRules(schema);
     }
@@ -81,7 +81,7 @@ public final class ValueRules {
         return List.copyOf(rules);
     }
 
-    /** The rules of a field, or null where there are none. */
+    /** Returns the rules of a field, or null if it has none. */
     public @Nullable ValueRules field(String name) {
         ValueRules property = properties.get(name);
         return property != null ? property : additional;
@@ -92,12 +92,12 @@ public final class ValueRules {
         return items;
     }
 
-    /** What is wrong with a value whose path errors begin with; empty for the whole object. */
+    /** Validates a value. {@code path} is the prefix for error paths, and is empty for the root object. */
     public List<FieldError> check(JsonNode value, String path) {
         return errors(value, path, null);
     }
 
-    /** As {@link #check(JsonNode, String)}, without the errors in what has not changed. */
+    /** Validates a value with ratcheting: errors in unchanged values are ignored. */
     List<FieldError> check(JsonNode value, String path, Supplier<Correlated> change) {
         List<FieldError> errors = check(value, path);
         return errors.isEmpty() ? errors : errors(value, path, change.get());
@@ -130,7 +130,10 @@ public final class ValueRules {
         }
     }
 
-    /** Errors, and how many checks went well: of several alternatives the one that fits best is reported. */
+    /**
+     * Validation errors and the number of passed checks. The count selects the closest alternative of {@code anyOf} or
+     * {@code oneOf} to report.
+     */
     private static final class Findings {
         private final List<FieldError> errors = new ArrayList<>();
         private final RegexSession patterns;
@@ -152,7 +155,7 @@ public final class ValueRules {
         return findings;
     }
 
-    /** @param change the value beside its old one, or null when nothing is forgiven */
+    /** @param change the value paired with its old value; null to disable ratcheting */
     private void check(JsonNode value, String path, @Nullable Correlated change, Findings into) {
         int before = into.errors.size();
         checkAll(value, path, change, into);
@@ -182,7 +185,7 @@ public final class ValueRules {
         }
     }
 
-    /** Upstream writes the place of an error about the whole object so. */
+    /** Returns the field path for an error. Upstream prints the root path as {@code <nil>}. */
     private static String place(String path) {
         return path.isEmpty() ? "<nil>" : path;
     }

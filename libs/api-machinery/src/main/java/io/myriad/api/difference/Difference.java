@@ -4,12 +4,12 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 
-/** What a forbidden change would have changed. */
+/** Renders the diff that upstream includes in errors about changes to immutable fields. */
 public final class Difference {
     private Difference() {}
 
     /**
-     * The differing lines of two values, with three lines around them.
+     * Returns a unified diff of two values with three lines of context.
      *
      * @param type upstream's name of their type, such as {@code PodSpec}
      */
@@ -17,7 +17,7 @@ public final class Difference {
         return new LineDifference(lines(type, before), lines(type, after)).text();
     }
 
-    /** A value as errors show it; see {@link #between}. */
+    /** Converts a value to the form in which errors print it; see {@link #between}. */
     public static JsonNode shown(String type, JsonNode value) {
         return InternalTypes.show(type, value);
     }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.JsonWriter;
 
-/** JSON in lines, as Go's {@code json.MarshalIndent} writes it with one space for each level. */
+/** Formats JSON as lines, like Go's {@code json.MarshalIndent} with an indent of one space. */
 final class IndentedJson {
     private final List<String> lines = new ArrayList<>();
     private final StringBuilder line = new StringBuilder();

@@ -18,21 +18,23 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Schema;
 
 /**
- * Upstream compares the types that its server uses inside: their fields have the names of Go, and all of them are shown,
- * those without a value too. The table {@code internal.txt} describes them, and is read when the first error needs it.
+ * Converts objects to the form of upstream's internal API types, which its diffs are based on: fields have their Go
+ * names, and unset fields are included. The table {@code internal.txt} describes these types and is loaded on first
+ * use.
  */
 final class InternalTypes {
     private static final String TABLE = "internal.txt";
     private static final Map<String, List<Field>> TYPES = read();
 
     /**
-     * A field of a struct.
+     * A field of an internal struct.
      *
-     * @param name Go's name
-     * @param path its name for clients, with that of the object around it if that has no place in the struct
-     * @param type {@code *}, {@code []} or <code>{}</code> for pointers, lists and maps, and the name of the struct below if
-     *        there is one; or {@code string}, {@code bool}, {@code number}, {@code quantity}, {@code time}; {@code ?}: as
-     *        clients see it, and left out without a value
+     * @param name the Go field name
+     * @param path the JSON path in the versioned type; it has several elements if the internal struct omits an
+     *         enclosing object
+     * @param type {@code *}, {@code []} or <code>{}</code> for pointers, lists and maps, followed by the name of the
+     *         nested struct, if any; or {@code string}, {@code bool}, {@code number}, {@code quantity}, {@code time};
+     *         or {@code ?} for a field that is printed in its versioned form and omitted if unset
      */
     private record Field(String name, List<String> path, String type) {}
 
@@ -60,7 +62,7 @@ final class InternalTypes {
         return types;
     }
 
-    /** The value as it looks in the server; a type with brackets is a list of it. */
+    /** Converts a value to its internal form. A type name with brackets denotes a list. */
     static JsonNode show(String type, JsonNode value) {
         boolean absent = value.isMissingNode() || value.isNull();
         if (type.startsWith("*")) {

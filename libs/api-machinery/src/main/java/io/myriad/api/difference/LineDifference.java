@@ -6,15 +6,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The unified difference of two texts, with the lines that Python's {@code difflib} and its port to Go take for equal: the
- * longest common block, and the same again before and after it.
+ * Computes the unified diff of two texts with the algorithm of Python's {@code difflib} and its Go port: find the
+ * longest matching block, then recurse before and after it.
  */
 final class LineDifference {
     private static final int CONTEXT = 3;
-    /** In texts as long as this, lines that make up more than a hundredth begin no common block. */
+    /**
+     * In texts with at least this many lines, a line that makes up more than 1% of the text cannot start a match
+     * (difflib's autojunk).
+     */
     private static final int LONG_TEXT = 200;
 
-    /** Lines that both texts have, from {@code before} and {@code after} on. */
+    /**
+     * A block of matching lines that starts at line {@code before} of the old text and line {@code after} of the new
+     * one.
+     */
     private record Block(int before, int after, int length) {}
 
     private final List<String> before;
@@ -52,7 +58,7 @@ final class LineDifference {
 
     private Block longest(int beforeStart, int beforeEnd, int afterStart, int afterEnd) {
         Block best = new Block(beforeStart, afterStart, 0);
-        Map<Integer, Integer> lengths = Map.of(); // of the common blocks that end at a line
+        Map<Integer, Integer> lengths = Map.of(); // lengths of the matches, by the line at which they end
         for (int i = beforeStart; i < beforeEnd; i++) {
             Map<Integer, Integer> now = new HashMap<>();
             for (int j : places.getOrDefault(before.get(i), List.of())) {
@@ -66,7 +72,7 @@ final class LineDifference {
             }
             lengths = now;
         }
-        // Frequent lines belong to it as well.
+        // Extend the match in both directions over frequent lines, which were skipped above.
         int start = 0;
         while (best.before - start > beforeStart && best.after - start > afterStart
                 && before.get(best.before - start - 1).equals(after.get(best.after - start - 1))) {
@@ -80,7 +86,7 @@ final class LineDifference {
         return new Block(best.before - start, best.after - start, end + start);
     }
 
-    /** Changes with the lines around them, as patches have them; empty if there are none. */
+    /** Returns the hunks in unified diff format; empty if the texts are equal. */
     String text() {
         StringBuilder text = new StringBuilder();
         Hunk hunk = null;
@@ -113,7 +119,7 @@ final class LineDifference {
         return text.toString();
     }
 
-    /** Changes that are close to each other. */
+    /** A group of nearby changes with their context lines. */
     private static final class Hunk {
         private final int before;
         private final int after;

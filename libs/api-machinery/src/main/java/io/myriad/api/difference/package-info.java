@@ -1,4 +1,4 @@
-/** Shows in errors what a forbidden change would have changed, as upstream's servers do. */
+/** Diffs for validation errors about forbidden changes, in the format of kube-apiserver. */
 @NullMarked
 package io.myriad.api.difference;
 

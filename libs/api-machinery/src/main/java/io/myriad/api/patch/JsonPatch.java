@@ -16,31 +16,34 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.value.JsonValues;
 
 /**
- * JSON patch (RFC 6902) with the deviations of the library behind the real API, which clients have come to rely on:
+ * JSON patch (RFC 6902) with the deviations of the library that kube-apiserver uses, which clients rely on:
  *
  * <ul>
- * <li>{@code replace} of a field that is missing adds it; {@code test} for null holds where a field is missing;
- * {@code copy} of a missing field adds null
+ * <li>{@code replace} of a missing field adds it; {@code test} for null succeeds on a missing field; {@code copy} of a
+ * missing field adds null
  * <li>{@code add} without a value adds null
  * <li>a negative index counts from the end of the list
  * </ul>
  *
- * Failures carry that library's words.
+ * Error messages match that library's.
  */
 public final class JsonPatch {
-    /** The largest number of operations in one patch. */
+    /** Maximum number of operations in a patch. */
     public static final int MAX_OPERATIONS = 10_000;
-    /** How many bytes of JSON the copy operations of one patch may add together. */
+    /** Maximum total size of the JSON that the copy operations of a patch may add. */
     public static final int MAX_COPIED_BYTES = 3 * 1024 * 1024;
 
-    /** An empty object takes two bytes of JSON and a hundred of heap. */
+    /**
+     * Maximum number of objects and lists that copy operations may add. An empty object takes two bytes of JSON but a
+     * hundred of heap.
+     */
     private static final int MAX_COPIED_CONTAINERS = 100_000;
-    /** How messages about patches that do not fit begin. */
+    /** Prefix of the error message for a patch that cannot be applied. */
     public static final String REJECTED = "the server rejected our request due to an error in our request: ";
 
     private static final Set<String> MEMBERS = Set.of("op", "path", "from", "value");
 
-    /** An operation {@code test} found another value. */
+    /** Thrown when a {@code test} operation fails. */
     private static final class TestFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -58,12 +61,12 @@ public final class JsonPatch {
     }
 
     /**
-     * The document with the patch applied: usually an object, but a patch may put a list in its place.
+     * Applies a patch. The result is usually an object, but a patch may replace the root by a list.
      *
-     * @param document an object or list; not changed
-     * @param patch the list of operations; not changed, and the result shares nothing with it
-     * @throws StatusException 400 when the patch is malformed, 413 when it has too many operations, 422 when one of them
-     *             fails; nothing is applied then
+     * @param document an object or list; not modified
+     * @param patch the list of operations; not modified, and not shared with the result
+     * @throws StatusException 400 if the patch is malformed, 413 if it has too many operations, 422 if an operation
+     *         fails
      */
     public static JsonNode apply(JsonNode document, JsonNode patch) {
         try {
@@ -73,7 +76,7 @@ public final class JsonPatch {
         }
     }
 
-    /** The same, but when a {@code test} finds another value, the document as it is. */
+    /** Applies a patch, but returns the document unchanged if a {@code test} operation fails. */
     public static JsonNode applyWhereTestsHold(JsonNode document, JsonNode patch) {
         try {
             return applied(document, patch);
@@ -92,7 +95,10 @@ public final class JsonPatch {
         return application.document;
     }
 
-    /** Returns the number of objects and lists in a value. Each {@code move} or {@code copy} can double its depth. */
+    /**
+     * Checks the nesting depth of a value, which each {@code move} or {@code copy} can double, and returns its number
+     * of objects and lists.
+     */
     private static int requireDepth(JsonNode value, int levels) {
         if (!value.isContainer()) {
             return 0;
@@ -107,7 +113,7 @@ public final class JsonPatch {
         return containers;
     }
 
-    /** What strict field validation finds in a patch: members that no operation has. */
+    /** Returns the strict decoding errors of a patch: unknown members of its operations. */
     public static List<String> problems(JsonNode patch) {
         List<String> problems = new ArrayList<>();
         for (int i = 0; i < patch.size(); i++) {
@@ -231,10 +237,10 @@ public final class JsonPatch {
         }
     }
 
-    /** A field of an object or an element of a list, which need not exist. */
+    /** The target of an operation: an object field or list element, which need not exist. */
     private record Place(JsonNode container, String key) {}
 
-    /** Follows a pointer to its last but one part; what stands before the first slash is ignored. */
+    /** Resolves a JSON pointer to its parent container and last token. Text before the first slash is ignored. */
     private Place place(String pointer, String failure) {
         int start = pointer.indexOf('/');
         JsonNode container = document;
@@ -298,7 +304,7 @@ public final class JsonPatch {
         }
     }
 
-    /** The index that {@code key} means, at most {@code max}; a negative one counts back from behind {@code max}. */
+    /** Parses a list index of at most {@code max}. Negative indexes count backwards, with -1 meaning {@code max}. */
     private static int index(ArrayNode list, String key, int max, String failure) {
         int index = parse(key);
         if (index == NO_INDEX) {

@@ -17,13 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Shape;
 
 /**
- * Merges and orders the lists of a strategic merge patch. Elements are told apart by an identity, which is a plain value
- * itself or the merge key's value of an object; every step is linear in the lists' lengths but for sorting.
+ * Merges and orders the lists of a strategic merge patch. A primitive element is identified by its value, and an object
+ * by the value of its merge key. Apart from sorting, every step is linear in the lengths of the lists.
  */
 final class ListMerge {
     private ListMerge() {}
 
-    /** Merges {@code patch} into {@code current}; both may be used up. */
+    /** Merges {@code patch} into {@code current}. Both may be modified. */
     static ArrayNode merge(ArrayNode current, ArrayNode patch, Shape element, @Nullable String mergeKey) {
         if (current.isEmpty() && patch.isEmpty()) {
             return current;
@@ -42,7 +42,7 @@ final class ListMerge {
         return interleave(mergeObjects(base, changes, element, mergeKey), order, baseOrder, mergeKey);
     }
 
-    /** {@code current} without the plain values that {@code patch} lists. */
+    /** Returns {@code current} without the primitive values listed in {@code patch}. */
     static ArrayNode deleteValues(ArrayNode current, ArrayNode patch) {
         Set<Object> deleted = identities(patch, null);
         List<JsonNode> kept = new ArrayList<>(current.size());
@@ -54,7 +54,7 @@ final class ListMerge {
         return listOf(kept);
     }
 
-    /** Demands that the order names every element of the patch that stays, in the patch's order. */
+    /** Checks that {@code $setElementOrder} lists every non-deleted element of the patch, in the patch's order. */
     static void checkOrder(ArrayNode patch, ArrayNode order, @Nullable String mergeKey) {
         if (order.isEmpty()) {
             return;
@@ -75,10 +75,10 @@ final class ListMerge {
     }
 
     /**
-     * {@code merged} in the given order.
+     * Sorts a merged list according to {@code $setElementOrder}.
      *
-     * @param order the identities in the wanted order; elements that it does not name keep the order of {@code current}
-     * @param current the list before the patch, or null when there was none
+     * @param order the element identities in the desired order; other elements keep their order from {@code current}
+     * @param current the list before the patch, or null if there was none
      */
     static ArrayNode order(ArrayNode merged, ArrayNode order, @Nullable ArrayNode current, @Nullable String mergeKey) {
         List<JsonNode> elements = new ArrayList<>(merged.size());
@@ -86,7 +86,7 @@ final class ListMerge {
         return interleave(elements, order, current == null ? listOf(List.of()) : current, mergeKey);
     }
 
-    /** Whether the lists hold objects rather than plain values; refuses mixtures and lists of lists. */
+    /** Whether the lists contain objects rather than primitives. Throws for mixed lists and lists of lists. */
     private static boolean checkElements(ArrayNode current, ArrayNode patch) {
         JsonNode first = current.isEmpty() ? patch.get(0) : current.get(0);
         if (first.isArray()) {
@@ -115,7 +115,10 @@ final class ListMerge {
         return merged;
     }
 
-    /** Obeys the directives in {@code patch} by changing {@code base}, and gives the elements without one. */
+    /**
+     * Applies the {@code $patch} directives among the patch's elements to {@code base}, and returns the remaining
+     * elements.
+     */
     private static List<JsonNode> takeDirectives(List<JsonNode> base, ArrayNode patch, String mergeKey) {
         List<JsonNode> changes = new ArrayList<>(patch.size());
         Set<Object> deleted = new HashSet<>();
@@ -162,8 +165,8 @@ final class ListMerge {
     }
 
     /**
-     * Orders the elements that {@code order} names by it and the others by {@code currentOrder}, then weaves the two
-     * together: one of the others comes before a named one when both were in the current list, in that order.
+     * Sorts the elements listed in {@code order} by it and the others by {@code currentOrder}, then interleaves the
+     * two. An unlisted element precedes a listed one if it did so in the current list.
      */
     private static ArrayNode interleave(List<JsonNode> elements, ArrayNode order, ArrayNode currentOrder,
             @Nullable String mergeKey) {
@@ -218,7 +221,7 @@ final class ListMerge {
         return identities;
     }
 
-    /** What tells an element apart: equal for integers of any node type. */
+    /** Returns the identity of an element. Equal integers have the same identity regardless of their node type. */
     private static Object identity(JsonNode element, @Nullable String mergeKey) {
         JsonNode key = element;
         if (mergeKey != null) {

@@ -10,19 +10,19 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 
 /**
- * JSON merge patch (RFC 7386): objects are merged field by field, null removes a field, everything else replaces.
- * Where the RFC leaves nulls alone, inside lists that replace nothing or another list, the library behind the real API
- * removes them from the lists' objects; this one does too.
+ * JSON merge patch (RFC 7386): objects are merged field by field, null removes a field, and any other value replaces
+ * the old one. Unlike the RFC, but like the library that kube-apiserver uses, it also removes nulls from the objects in
+ * a list that is added or replaces another list.
  */
 public final class MergePatch {
     private MergePatch() {}
 
     /**
-     * The document with the patch applied.
+     * Applies a merge patch.
      *
-     * @param document an object; not changed, and the result shares with it what the patch leaves alone
-     * @param patch an object; not changed, and the result shares nothing with it
-     * @throws StatusException 400 when the patch is no object
+     * @param document an object; not modified, but the result shares its unpatched parts
+     * @param patch an object; not modified, and not shared with the result
+     * @throws StatusException 400 if the patch is not an object
      */
     public static ObjectNode apply(JsonNode document, JsonNode patch) {
         if (!(patch instanceof ObjectNode) || !(document instanceof ObjectNode object)) {

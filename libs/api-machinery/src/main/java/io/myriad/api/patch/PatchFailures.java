@@ -6,7 +6,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 
-/** The answers to patches that cannot be applied. */
+/** Creates the errors for patches that cannot be applied. */
 final class PatchFailures {
     private PatchFailures() {}
 
@@ -15,14 +15,14 @@ final class PatchFailures {
         return new StatusException(Status.badRequest(why));
     }
 
-    /** 422: the patch is well formed but does not fit the object. The first words are those that upstream answers. */
+    /** 422: the patch is well-formed but cannot be applied to the object. The message starts like upstream's. */
     static StatusException inapplicable(String why) {
         return new StatusException(new Status(StatusReason.INVALID.code(), StatusReason.INVALID,
                 JsonPatch.REJECTED + why,
                 new Status.Details("", "", "", "", List.of(), 0)));
     }
 
-    /** 413: the patch asks for too much. */
+    /** 413: the patch exceeds a limit. */
     static StatusException tooLarge(String why) {
         return new StatusException(
                 Status.of(StatusReason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: " + why));

@@ -19,25 +19,26 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
 /**
- * Strategic merge patch: a merge patch that knows, from the type's tables, which lists are merged and by which key, and
- * that takes directives. The rules are those of apimachinery's {@code strategicpatch}:
+ * Strategic merge patch: a merge patch that takes each list's patch strategy and merge key from the schema, and
+ * supports directives. The rules are those of apimachinery's {@code strategicpatch}:
  *
  * <ul>
- * <li>objects merge field by field and null removes a field, as in a merge patch
- * <li>a list with strategy {@code merge} merges: objects by their merge key, plain values as a set; other lists are
- * replaced
- * <li>{@code "$patch": "replace"} in an object makes the patch's object stand as it is, {@code "delete"} empties it. In
- * an element of a merged list {@code delete} removes the element with that key, {@code replace} makes the patch's list
- * stand as it is
- * <li>{@code "$retainKeys": [names]} in an object removes every field that it does not name
+ * <li>objects are merged field by field and null removes a field, as in a merge patch
+ * <li>a list with the strategy {@code merge} is merged: objects by their merge key, primitives as a set; other lists
+ * are replaced
+ * <li>in an object, {@code "$patch": "replace"} replaces the whole object and {@code "delete"} empties it. In an
+ * element of a merged list, {@code delete} removes the element with that key and {@code replace} replaces the whole
+ * list
+ * <li>{@code "$retainKeys": [names]} in an object removes every field that it does not list
  * <li>{@code "$deleteFromPrimitiveList/x": [values]} removes values from list {@code x}
- * <li>{@code "$setElementOrder/x": [keys]} gives the order of list {@code x}: first what the directive says, then the
- * patch's order, then the object's; elements that only the object has keep their place between their neighbours
+ * <li>{@code "$setElementOrder/x": [keys]} sets the order of list {@code x}. The directive takes precedence over the
+ * patch's order, and that over the object's; elements that are only in the object keep their position relative to their
+ * neighbours
  * </ul>
  *
- * For example, on {@code containers: [{name: a, image: a:1}, {name: b}]} the patch
- * {@code $setElementOrder/containers: [{name: b}, {name: a}], containers: [{name: a, image: a:2}]} gives
- * {@code containers: [{name: b}, {name: a, image: a:2}]}.
+ * For example, on {@code containers: [{name: a, image: a:1}, {name: b}]} the patch {@code $setElementOrder/containers:
+ * [{name: b}, {name: a}], containers: [{name: a, image: a:2}]} gives {@code containers: [{name: b}, {name: a, image:
+ * a:2}]}.
  */
 public final class StrategicMergePatch {
     static final String DIRECTIVE = "$patch";
@@ -48,20 +49,19 @@ public final class StrategicMergePatch {
     private StrategicMergePatch() {}
 
     /**
-     * The document with the patch applied. Fields that the type does not have are kept where they stand; reading the
-     * result by type finds them.
+     * Applies a strategic merge patch. Unknown fields are kept, so that decoding the result can report them.
      *
-     * @param document an object of the type; not changed, and the result shares with it what the patch leaves alone
-     * @param patch the patch; not changed, and the result shares nothing with it
+     * @param document an object of the type; not modified, but the result shares its unpatched parts
+     * @param patch the patch; not modified, and not shared with the result
      * @param type the type of the document
-     * @throws StatusException 400 when a directive is unknown or malformed or an element lacks its key, 422 for lists of
-     *             lists
+     * @throws StatusException 400 if a directive is unknown or malformed or an element lacks its merge key; 422 for
+     *         lists of lists
      */
     public static ObjectNode apply(ObjectNode document, ObjectNode patch, ObjectType type) {
         return mergeObject(document, patch.deepCopy(), new Shape.Structure(type));
     }
 
-    /** Merges a copy of {@code current} with {@code patch}, which is used up. */
+    /** Merges {@code patch} into a copy of {@code current}. The patch is modified. */
     static ObjectNode mergeObject(ObjectNode current, ObjectNode patch, Shape shape) {
         JsonNode directive = patch.get(DIRECTIVE);
         if (directive != null) {
@@ -101,7 +101,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** Sets a field that there is nothing to merge with. */
+    /** Sets a field that has no existing value to merge with. */
     private static void addField(ObjectNode target, String name, JsonNode value) {
         dropNulls(value);
         if (dropDirectives(value)) {
@@ -138,7 +138,7 @@ public final class StrategicMergePatch {
         target.retain(retained);
     }
 
-    /** Merges the lists that come with an order, and takes them out of the patch. */
+    /** Merges the lists that have a {@code $setElementOrder} directive, and removes them from the patch. */
     private static void orderLists(ObjectNode target, ObjectNode patch, Shape shape) {
         for (String key : new ArrayList<>(patch.propertyNames())) {
             if (!key.startsWith(ELEMENT_ORDER)) {
@@ -168,7 +168,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** A list that there is nothing to merge with takes no directives; one that is merged needs them. */
+    /** Drops directive elements from a patch list if there is no existing list to apply them to. */
     private static void dropDirectivesOfElements(@Nullable ArrayNode current, ArrayNode change) {
         if (current == null) {
             dropDirectives(change);
@@ -182,7 +182,7 @@ public final class StrategicMergePatch {
         throw PatchFailures.malformed("expected a list in " + name + ", but received " + node.getNodeType());
     }
 
-    /** The part of a directive's key behind the slash. */
+    /** Returns the list name after the slash in a directive's key. */
     private static String listName(String key, String directive) {
         if (!key.startsWith("/", directive.length())) {
             throw PatchFailures.malformed(directive.equals(ELEMENT_ORDER)
@@ -208,7 +208,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** Takes out every object below that carries a directive, and says whether {@code value} itself may stay. */
+    /** Removes every nested object that has a directive; returns whether {@code value} itself is to be kept. */
     private static boolean dropDirectives(JsonNode value) {
         if (value.isObject()) {
             if (value.has(DIRECTIVE)) {
@@ -221,7 +221,7 @@ public final class StrategicMergePatch {
         return true;
     }
 
-    /** What the tables say about a field: how it is patched, and what it looks like. */
+    /** The shape, patch strategy and merge key of a field, from the schema. */
     private record Strategy(Shape shape, boolean merge, boolean replace, @Nullable String mergeKey) {
         Shape element() {
             return shape instanceof Shape.ListOf list ? list.element() : new Shape.Any();

@@ -12,7 +12,7 @@ import io.myriad.api.value.Quantity;
 public final class ObjectUsage {
     private static final Quantity ONE = Quantity.parse("1");
     private static final String CLASS_SUFFIX = ".storageclass.storage.k8s.io/";
-    /** Kinds that quotas count by a plain name as well. */
+    /** Resources that a quota can also count by their legacy name, without the {@code count/} prefix. */
     private static final Set<String> PLAIN_COUNTS = Set.of("configmaps", "secrets", "resourcequotas",
             "replicationcontrollers", "services", "persistentvolumeclaims");
     private static final Set<String> BARE = Set.of("cpu", "memory", "ephemeral-storage");
@@ -20,10 +20,10 @@ public final class ObjectUsage {
     private ObjectUsage() {}
 
     /**
-     * What an object uses.
+     * Returns the quota usage of an object by resource name.
      *
-     * @param groupResource its resource, such as {@code pods} or {@code deployments.apps}
-     * @param object its tree
+     * @param groupResource the object's resource, such as {@code pods} or {@code deployments.apps}
+     * @param object the object
      */
     public static Map<String, Quantity> of(String groupResource, JsonNode object) {
         Map<String, Quantity> usage = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class ObjectUsage {
         return usage;
     }
 
-    /** Whether a quota may count a resource by more than the number of its objects. */
+    /** Whether objects of a resource use more quota than just their object count. */
     public static boolean isMeasured(String groupResource) {
         return groupResource.equals("services") || groupResource.equals("persistentvolumeclaims");
     }
@@ -66,7 +66,7 @@ public final class ObjectUsage {
         });
     }
 
-    /** Whether a pod uses nothing any more: it has ended, or should have. */
+    /** Whether a pod is in a terminal phase (Succeeded or Failed) and no longer uses compute quota. */
     private static boolean hasEnded(JsonNode pod) {
         String phase = pod.path("status").path("phase").asString("");
         return phase.equals("Failed") || phase.equals("Succeeded");

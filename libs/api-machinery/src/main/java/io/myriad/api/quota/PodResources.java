@@ -27,7 +27,7 @@ public final class PodResources {
         return total(spec, "limits");
     }
 
-    /** Whether a pod may ask for a resource apart from its containers. */
+    /** Whether a resource is supported in pod-level resources. */
     public static boolean ofPods(String name) {
         return name.equals("cpu") || name.equals("memory") || name.startsWith("hugepages-");
     }
@@ -59,7 +59,7 @@ public final class PodResources {
         });
         boolean limits = list.equals("limits");
         spec.path("overhead").forEachEntry((name, amount) -> {
-            // A limit that is not there has no overhead either.
+            // Overhead is added only to limits that are set.
             if (!limits || running.containsKey(name)) {
                 running.merge(name, Quantity.parse(amount.asString()), Quantity::plus);
             }

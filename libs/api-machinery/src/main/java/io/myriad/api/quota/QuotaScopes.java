@@ -10,11 +10,11 @@ public final class QuotaScopes {
     private QuotaScopes() {}
 
     /**
-     * Whether a quota counts an object, as far as its scopes say.
+     * Whether an object matches all scopes of a quota.
      *
      * @param quotaSpec the quota's {@code spec}
-     * @param groupResource the object's resource; scopes are about pods, and about claims in one case
-     * @param object its tree
+     * @param groupResource the object's resource. One scope applies to PersistentVolumeClaims, all others to pods
+     * @param object the object
      */
     public static boolean match(JsonNode quotaSpec, String groupResource, JsonNode object) {
         for (JsonNode scope : quotaSpec.path("scopes")) {
@@ -58,7 +58,10 @@ public final class QuotaScopes {
         return podSpec.path("activeDeadlineSeconds").longValue(-1) >= 0;
     }
 
-    /** While its volume is modified, a claim counts for the old and the new class. Without a class, the empty name. */
+    /**
+     * Returns the VolumeAttributesClasses of a claim: both the old and the new one while its volume is being modified,
+     * or the empty name if it has none.
+     */
     private static List<String> attributesClasses(JsonNode claim) {
         JsonNode status = claim.path("status");
         List<String> names = Stream.of(claim.path("spec").path("volumeAttributesClassName"),

@@ -13,13 +13,13 @@ final class PatternSize {
     static final String TOO_DEEP = "expression nests too deeply";
     private static final String TOO_LARGE = "expression too large";
 
-    /** The product of nested repeat counts, as in Go. */
+    /** Maximum product of nested repeat counts, as in Go. */
     private static final int MAX_REPEAT = 1_000;
-    /** The height of the syntax tree, as in Go. */
+    /** Maximum height of the syntax tree, as in Go. */
     private static final int MAX_HEIGHT = 1_000;
-    /** In instructions of about 40 bytes. Go allows 128 MiB for each pattern. */
+    /** Maximum weight of a pattern, in instructions of about 40 bytes. Go allows 128 MiB per pattern. */
     private static final long MAX_WEIGHT = 100_000;
-    /** Consecutive instructions that consume no character. RE2J's matcher recurses for each. */
+    /** Maximum number of consecutive instructions that consume no character. RE2J's matcher recurses for each. */
     private static final long MAX_EMPTY_STEPS = 4_100;
     /** RE2J's parser is quadratic in the length of a sequence and the number of alternatives. */
     private static final int SQUARED_ITEMS_PER_WEIGHT = 160;
@@ -29,10 +29,10 @@ final class PatternSize {
     private static final int WEIGHT_OF_UNICODE_CLASS = 400;
     private static final int WEIGHT_OF_EMPTY_PATTERN = 16;
 
-    /** RE2J never finishes folding the case of these Cyrillic letters, which are newer than its tables. */
+    /** RE2J loops forever when it case-folds these Cyrillic letters, which are newer than its tables. */
     private static final int FIRST_UNFOLDABLE = 0x1C80;
     private static final int LAST_UNFOLDABLE = 0x1C88;
-    /** RE2J does not fold a range that includes all of these. */
+    /** Bounds of the code points that have case. RE2J skips folding for a range that covers all of them. */
     private static final int FIRST_FOLDED = 0x41;
     private static final int LAST_FOLDED = 0x1044F;
 
@@ -265,7 +265,7 @@ final class PatternSize {
         }
     }
 
-    /** Reads a repeat count. As in Go, digits with a leading zero are none. */
+    /** Reads a repeat count. As in Go, a number with a leading zero is invalid. */
     private int count() {
         int count = UNBOUNDED;
         while (count != 0 && position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9') {
@@ -353,7 +353,7 @@ final class PatternSize {
         if (end >= 0) {
             position = end + 2;
         } else {
-            tableWeight += text.length() / SQUARED_ITEMS_PER_WEIGHT; // the search, which RE2J repeats
+            tableWeight += text.length() / SQUARED_ITEMS_PER_WEIGHT; // RE2J repeats this failed search for each such bracket
             if (tableWeight > MAX_WEIGHT) {
                 throw error(TOO_LARGE, text);
             }

@@ -23,7 +23,7 @@ public final class Regex {
     /** RE2J reads each character once to match it and twice as context. */
     private static final int READS_PER_CHARACTER = 3;
 
-    /** In the order of last use. Also the lock for {@link #cachedWeight}. */
+    /** LRU cache of compiled patterns. Also the lock for {@link #cachedWeight}. */
     private static final Map<String, Regex> CACHE = new LinkedHashMap<>(16, 0.75f, true);
     private static long cachedWeight;
 

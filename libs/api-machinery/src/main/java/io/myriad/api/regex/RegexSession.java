@@ -8,7 +8,7 @@ import com.google.re2j.Matcher;
 
 /** Matches patterns for one request, and charges the compilation of each pattern once. Used by one thread. */
 public final class RegexSession {
-    /** What a rejected pattern is charged: RE2J may have parsed most of it. */
+    /** Steps charged for a rejected pattern, because RE2J may have parsed most of it. */
     private static final long STEPS_OF_REJECTED_PATTERN = 10_000_000;
 
     private final Map<String, Regex> compiled = new HashMap<>();

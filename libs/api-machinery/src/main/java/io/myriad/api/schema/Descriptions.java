@@ -19,7 +19,7 @@ public final class Descriptions {
     private static final String TEXT = "descriptions.txt";
     private static final String ALL_KINDS = "*";
     static final String PARAMETERS = "parameters";
-    /** Entries for all types whose names end so. */
+    /** Type name suffixes whose descriptions are shared by all types with that suffix. */
     private static final List<String> ENDINGS = List.of("Condition", "List");
     private static final String SEPARATOR = ": ";
 
@@ -29,7 +29,7 @@ public final class Descriptions {
         this.sentences = sentences;
     }
 
-    /** Reads the text. */
+    /** Loads the descriptions from the classpath. */
     public static Descriptions read() {
         try (InputStream in = Descriptions.class.getResourceAsStream(TEXT)) {
             if (in == null) {
@@ -63,12 +63,12 @@ public final class Descriptions {
         return new Descriptions(sentences);
     }
 
-    /** What a type is for, or an empty text. */
+    /** Returns the description of a type, or an empty string. */
     public String type(String type) {
         return sentences.getOrDefault(type, "");
     }
 
-    /** What a field is for, or an empty text. */
+    /** Returns the description of a field, or an empty string. */
     public String field(ObjectType type, String field) {
         String own = sentences.get(type.name() + "/" + field);
         if (own != null) {
@@ -83,17 +83,17 @@ public final class Descriptions {
         return type.typeMeta() ? ofAllKinds(field) : "";
     }
 
-    /** What a field is for that all kinds have, such as {@code apiVersion}. */
+    /** Returns the description of a field that all kinds have, such as {@code apiVersion}. */
     public String ofAllKinds(String field) {
         return sentences.getOrDefault(ALL_KINDS + "/" + field, "");
     }
 
-    /** What a parameter of a path or query is for, or an empty text. */
+    /** Returns the description of a path or query parameter, or an empty string. */
     public String parameter(String name) {
         return sentences.getOrDefault(PARAMETERS + "/" + name, "");
     }
 
-    /** What is described: {@code TYPE} and {@code TYPE/FIELD}. */
+    /** Returns the keys of all descriptions, in the form {@code TYPE} or {@code TYPE/FIELD}. */
     Set<String> names() {
         return Set.copyOf(sentences.keySet());
     }

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * created by name first and completed once by the loader; after that it is immutable.
  */
 public final class ObjectType {
-    /** Forms whose JSON is not the protobuf message's. */
+    /** The JSON representation of a type. All but {@code OBJECT} have custom JSON marshalling in upstream. */
     public enum Form {
-        /** Plain fields. */
+        /** An object with ordinary fields. */
         OBJECT,
         /** RFC 3339 with whole seconds. */
         TIME,
         /** RFC 3339 with six digits of fraction. */
         MICRO_TIME,
-        /** Go's duration text, nanoseconds in protobuf. */
+        /** A Go duration string; nanoseconds in protobuf. */
         DURATION,
-        /** Quantity text. */
+        /** A quantity string. */
         QUANTITY,
         /** Integer or string. */
         INT_OR_STRING,
@@ -47,7 +47,7 @@ public final class ObjectType {
     private final String name;
     private Form form = Form.OBJECT;
     private volatile Map<String, Field> fields = Map.of();
-    /** Gives the fields when they are asked for first; null once they were. */
+    /** Supplies the fields on first access; null afterwards. */
     private volatile @Nullable Supplier<? extends Collection<Field>> pending;
     private boolean typeMeta;
     private boolean atomic;
@@ -57,15 +57,15 @@ public final class ObjectType {
     private volatile @Nullable WireLayout layout;
     private volatile @Nullable List<Field> alwaysWritten;
 
-    /** A type by name, without content yet. */
+    /** Creates an incomplete type that has only a name. */
     public ObjectType(String name) {
         this.name = name;
     }
 
     /**
-     * Gives the type its content; called once, before the type is shared between threads.
+     * Completes the type. Called once, before the type is shared between threads.
      *
-     * @param form the form
+     * @param form the JSON representation
      * @param fields the fields in the table's order
      * @param typeMeta whether objects have {@code apiVersion} and {@code kind}
      * @param atomic whether server-side apply replaces the object as a whole
@@ -78,9 +78,9 @@ public final class ObjectType {
     }
 
     /**
-     * As {@link #complete}, with fields that are made when somebody asks for them first.
+     * Like {@link #complete}, but loads the fields lazily.
      *
-     * @param fields gives the fields in the table's order; called once
+     * @param fields supplies the fields in the table's order; called once
      */
     void completeLater(Form form, Supplier<? extends Collection<Field>> fields, boolean typeMeta, boolean atomic,
             @Nullable String protoName) {
@@ -110,12 +110,12 @@ public final class ObjectType {
     }
 
     /**
-     * Gives the type of a custom resource, or of a part of one, its content; called once, before the type is shared
-     * between threads.
+     * Completes the type of a custom resource, or of a part of one. Called once, before the type is shared between
+     * threads.
      *
-     * @param fields the fields that the schema names
+     * @param fields the schema's properties
      * @param atomic whether server-side apply replaces the object as a whole
-     * @param open whether objects may have fields that the schema does not name
+     * @param open whether objects may have fields that the schema does not specify
      */
     public void completeCustom(Collection<Field> fields, boolean atomic, boolean open) {
         complete(Form.OBJECT, fields, false, atomic, null);
@@ -123,11 +123,11 @@ public final class ObjectType {
     }
 
     /**
-     * Gives a type of one of the forms that may stand for a schema its content; called once, before the type is shared
-     * between threads.
+     * Completes a union type such as {@code JSONSchemaPropsOrArray}. Called once, before the type is shared between
+     * threads.
      *
      * @param form one of {@link Form#SCHEMA_OR_ARRAY}, {@link Form#SCHEMA_OR_BOOL}, {@link Form#SCHEMA_OR_STRING_ARRAY}
-     * @param schema the type of the schema
+     * @param schema the type of the schema alternative
      * @param protoName the full name of the protobuf message, or null
      */
     public void completeSchemaForm(Form form, ObjectType schema, @Nullable String protoName) {
@@ -135,7 +135,7 @@ public final class ObjectType {
         this.schema = schema;
     }
 
-    /** The schema's type of the forms that may stand for a schema; must not be called for others. */
+    /** Returns the type of the schema alternative of a {@code SCHEMA_OR_*} form. Must not be called for other forms. */
     public ObjectType schema() {
         if (schema == null) {
             throw new IllegalStateException(name + " stands for no schema");
@@ -143,7 +143,7 @@ public final class ObjectType {
         return schema;
     }
 
-    /** The definition's name, such as {@code io.k8s.api.core.v1.Pod}. */
+    /** Returns the OpenAPI definition name, such as {@code io.k8s.api.core.v1.Pod}. */
     public String name() {
         return name;
     }
@@ -157,7 +157,7 @@ public final class ObjectType {
         return known().values();
     }
 
-    /** The fields of the message that JSON has even when they are not set. */
+    /** Returns the fields that JSON contains even when they are not set. */
     public List<Field> alwaysWritten() {
         List<Field> known = alwaysWritten;
         if (known == null) {
@@ -167,7 +167,7 @@ public final class ObjectType {
         return known;
     }
 
-    /** The field of this JSON name, or null. */
+    /** Returns the field with this JSON name, or null. */
     public @Nullable Field field(String jsonName) {
         return known().get(jsonName);
     }
@@ -182,17 +182,17 @@ public final class ObjectType {
         return atomic;
     }
 
-    /** Whether objects may have fields that the type does not name: parts of custom resources may. */
+    /** Whether objects may have undeclared fields, as parts of custom resources can. */
     public boolean open() {
         return open;
     }
 
-    /** The protobuf message's full name, or null where there is none. */
+    /** Returns the full name of the protobuf message, or null if there is none. */
     public @Nullable String protoName() {
         return protoName;
     }
 
-    /** The fields by protobuf number; made at the first call. */
+    /** Returns the fields by protobuf number. The layout is built on the first call. */
     public WireLayout layout() {
         WireLayout known = layout;
         if (known == null) {
@@ -202,7 +202,7 @@ public final class ObjectType {
         return known;
     }
 
-    /** The names in {@code path} followed through structures; null where one is missing. */
+    /** Returns the field at a path of names through nested structs, or null if it does not exist. */
     public @Nullable Field resolve(List<String> path) {
         ObjectType type = this;
         Field found = null;

@@ -17,8 +17,9 @@ public final class OperationTable {
     private OperationTable() {}
 
     /**
-     * Reads the table: {@code operations}, {@code parameters}, {@code queries}, {@code media}, {@code other}, and
-     * {@code extensions}, which says of types and their fields ({@code TYPE/FIELD}) what only clients want to know.
+     * Loads the table. Its keys are {@code operations}, {@code parameters}, {@code queries}, {@code media},
+     * {@code other}, and {@code extensions}, which has the OpenAPI extensions of types and fields ({@code TYPE/FIELD})
+     * that only clients use.
      */
     public static JsonNode read() {
         try (InputStream in = OperationTable.class.getResourceAsStream(TABLE)) {

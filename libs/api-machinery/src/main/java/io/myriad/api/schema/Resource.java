@@ -16,18 +16,18 @@ import io.myriad.api.GroupVersionResource;
  * @param singular the singular name
  * @param shortNames short names for the command line
  * @param categories such as {@code all}
- * @param namespaced whether objects live in namespaces
- * @param level how stable it is; only stable ones are served by default
- * @param verbs the verbs, sorted
+ * @param namespaced whether the resource is namespace-scoped
+ * @param level its stability level; only stable resources are served by default
+ * @param verbs the supported verbs, sorted
  * @param type the type of its objects
  * @param listType the type of its lists, or null for resources that cannot be listed
- * @param subresources what lies below an object
+ * @param subresources its subresources
  */
 public record Resource(GroupVersionResource name, GroupVersionKind kind, String singular, List<String> shortNames,
         List<String> categories, boolean namespaced, Level level, Set<String> verbs, ObjectType type,
         @Nullable ObjectType listType, List<Subresource> subresources) {
 
-    /** How stable a resource is. */
+    /** The stability level of a resource. */
     public enum Level {
         STABLE, BETA, ALPHA
     }

@@ -16,7 +16,7 @@ import io.myriad.api.GroupVersionResource;
  * this module's resources ({@link SchemaLoader}); CustomResourceDefinitions are compiled to the same types.
  */
 public final class Schema {
-    /** The version of Kubernetes whose API this is, as clients see it. */
+    /** The Kubernetes version that this API implements and reports to clients. */
     public static final String VERSION = "v1.37.2";
 
     /**
@@ -24,7 +24,7 @@ public final class Schema {
      *
      * @param name empty for the core group
      * @param versions in order of preference
-     * @param preferredVersion what discovery recommends
+     * @param preferredVersion the preferred version in discovery
      */
     public record Group(String name, List<String> versions, String preferredVersion) {}
 
@@ -46,7 +46,7 @@ public final class Schema {
         return Builtin.SCHEMA;
     }
 
-    /** The type of this definition name; it must exist. */
+    /** Returns the type with an OpenAPI definition name, which must exist. */
     public ObjectType type(String definition) {
         ObjectType type = types.get(definition);
         if (type == null) {
@@ -55,7 +55,7 @@ public final class Schema {
         return type;
     }
 
-    /** The type of a kind, or null where there is none. Covers lists, options and reviews too. */
+    /** Returns the type of a kind, or null if it is unknown. Lists, options and reviews are included. */
     public @Nullable ObjectType kind(GroupVersionKind kind) {
         return kinds.get(kind);
     }
@@ -70,7 +70,7 @@ public final class Schema {
         return Collections.unmodifiableCollection(types.values());
     }
 
-    /** The resource, or null where there is none. */
+    /** Returns a resource, or null if it is unknown. */
     public @Nullable Resource resource(GroupVersionResource name) {
         return resources.get(name);
     }

@@ -41,7 +41,7 @@ final class SchemaLoader {
         return new Schema(loader.types, loader.kinds, loader.resources, loader.groups);
     }
 
-    /** What the table says of a type besides its fields. */
+    /** A type's entry in the table: its unparsed fields and its other attributes. */
     private record Head(ObjectType type, TableText.@Nullable Slice fields, Map<String, Object> facts) {}
 
     private void readTypes(TableText.Cursor table) {
@@ -183,7 +183,7 @@ final class SchemaLoader {
         };
     }
 
-    /** A type like this one that server-side apply merges field by field. */
+    /** Returns a non-atomic copy of a type, which server-side apply merges field by field. */
     private static ObjectType granular(ObjectType type) {
         ObjectType copy = new ObjectType(type.name());
         copy.completeLater(type.form(), type::fields, type.typeMeta(), false, type.protoName());

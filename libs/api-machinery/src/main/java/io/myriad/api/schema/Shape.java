@@ -5,26 +5,26 @@ import java.util.List;
 /** The shape of a value: the closed set of forms that fields, list elements and map values can have. */
 public sealed interface Shape {
 
-    /** Kinds of plain values. {@code BYTES} is base64 text in JSON. */
+    /** Scalar types. {@code BYTES} is a base64 string in JSON. */
     enum ScalarKind {
         STRING, INT32, INT64, DOUBLE, BOOLEAN, BYTES
     }
 
-    /** How server-side apply and validation see a list. */
+    /** The list type ({@code x-kubernetes-list-type}) for server-side apply and validation. */
     enum ListSemantics {
         /** Replaced as a whole. */
         ATOMIC,
-        /** Elements are plain values, each at most once. */
+        /** Elements are unique scalars. */
         SET,
-        /** Elements are objects told apart by their key fields. */
+        /** Elements are objects identified by their key fields. */
         MAP
     }
 
     /**
-     * A plain value.
+     * A scalar value.
      *
-     * @param kind its kind
-     * @param enumValues the permitted values, empty when any is
+     * @param kind the scalar type
+     * @param enumValues the permitted values; empty if any value is permitted
      */
     record Scalar(ScalarKind kind, List<String> enumValues) implements Shape {}
 
@@ -49,16 +49,16 @@ public sealed interface Shape {
     /**
      * A list.
      *
-     * @param element the form of each element
-     * @param semantics how elements are told apart
-     * @param mapKeys the key fields of {@link ListSemantics#MAP}, in order; otherwise empty
+     * @param element the shape of the elements
+     * @param semantics the list type
+     * @param mapKeys the key fields of a {@link ListSemantics#MAP} list, in order; otherwise empty
      */
     record ListOf(Shape element, ListSemantics semantics, List<String> mapKeys) implements Shape {}
 
     /**
      * A map with string keys.
      *
-     * @param value the form of each value
+     * @param value the shape of the values
      * @param atomic whether server-side apply replaces it as a whole
      */
     record MapOf(Shape value, boolean atomic) implements Shape {}

@@ -11,33 +11,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the JSON of this module's own tables in the place where it stands, part by part. A general parser would spend half
- * a second of a cold start on them, most of it on parts that a process never asks for; this one steps over such parts and
- * comes back for them. It trusts the text, which the tests read whole.
+ * A lazy JSON parser for this module's schema tables. A general parser would add half a second to a cold start, mostly
+ * for parts that the process never uses; this one skips such parts and parses them on demand. It does not validate the
+ * text, which the tests parse completely.
  */
 final class TableText {
-    /** A part that was stepped over. */
+    /** A skipped value that can be parsed later. */
     record Slice(TableText text, int offset) {
-        /** The part as an object. */
+        /** Parses the value as an object. */
         Map<String, Object> object() {
             return text.at(offset).object();
         }
     }
 
-    /** Takes a member whose value comes next; it must read the value or step over it. */
+    /** Visits an object member. It must read or skip the member's value. */
     interface Member {
         void read(String name, Cursor value);
     }
 
     private final byte[] text;
-    /** Texts occur many times over in the tables: each is kept once. */
+    /** Interned strings; the tables repeat them many times. */
     private final Map<String, String> known = new HashMap<>();
 
     private TableText(byte[] text) {
         this.text = text;
     }
 
-    /** The table of this name among the package's resources. */
+    /** Loads a table from this package's classpath resources. */
     static TableText load(String name) {
         try (InputStream in = TableText.class.getResourceAsStream(name)) {
             if (in == null) {
@@ -49,7 +49,7 @@ final class TableText {
         }
     }
 
-    /** A cursor at the table's beginning. */
+    /** Returns a cursor at the start of the table. */
     Cursor start() {
         return at(0);
     }
@@ -62,7 +62,7 @@ final class TableText {
         return known.computeIfAbsent(value, first -> first);
     }
 
-    /** A place in the text. Not safe for threads. */
+    /** A position in the text. Not thread-safe. */
     final class Cursor {
         private int at;
 
@@ -70,7 +70,7 @@ final class TableText {
             at = offset;
         }
 
-        /** Reads the members of the object that comes next. */
+        /** Visits the members of the next object. */
         void members(Member member) {
             expect('{');
             while (next() != '}') {
@@ -84,7 +84,7 @@ final class TableText {
             at++;
         }
 
-        /** Steps over the value that comes next. */
+        /** Skips the next value and returns it as a slice. */
         Slice skip() {
             next();
             int start = at;
@@ -107,14 +107,14 @@ final class TableText {
             at++;
         }
 
-        /** The object that comes next. */
+        /** Parses the next value as an object. */
         Map<String, Object> object() {
             Map<String, Object> object = new LinkedHashMap<>();
             members((name, value) -> object.put(name, value.value()));
             return object;
         }
 
-        /** The value that comes next: a map, list, string, boolean, or number (long, or double where it has a point). */
+        /** Parses the next value to a map, list, string, boolean, long, or double (if it has a decimal point). */
         Object value() {
             return switch (next()) {
                 case '{' -> object();

@@ -11,12 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protobuf side of an object type: its slots by field number. Where upstream embeds one structure in another, JSON
- * has the inner fields beside the outer ones while protobuf has a message around them; the layout of the outer type then
- * has a slot with {@link Cardinality#INLINE} whose own layout names the inner fields.
+ * The protobuf layout of an object type: its slots by field number. Where upstream embeds one struct in another, JSON
+ * inlines the inner fields while protobuf nests them in a message; the outer layout then has a
+ * {@link Cardinality#INLINE} slot with its own layout for the inner fields.
  *
- * <p>
- * Immutable; made at the first use of a type and shared from then on.
+ * <p>Immutable; built on the first use of a type and then shared.
  */
 public final class WireLayout {
     /** How often a slot's field occurs in a message. */
@@ -28,16 +27,16 @@ public final class WireLayout {
      * One protobuf field.
      *
      * @param number the field number
-     * @param cardinality how often it occurs
-     * @param value the wire form of the value, of a list's elements or of a map's values
+     * @param cardinality whether it is singular, a list, a map or an embedded struct
+     * @param value the protobuf type of the value, of a list's elements or of a map's values
      * @param field the JSON field, or null for {@link Cardinality#INLINE}
-     * @param key the UTF-8 bytes of {@code ,"name":}, filled up to a multiple of eight; empty for
-     *        {@link Cardinality#INLINE}
-     * @param keyLength how many of the key's bytes count
+     * @param key the UTF-8 bytes of {@code ,"name":}, padded to a multiple of eight; empty for
+     *         {@link Cardinality#INLINE}
+     * @param keyLength the length of the key without padding
      * @param type the type of a message value, or null
      * @param inline the layout of an embedded message, or null
-     * @param keptWhenAbsent whether JSON has the field even when the message lacks it
-     * @param leftOutWhenZero whether JSON lacks the field when the message has it with a zero value
+     * @param keptWhenAbsent whether JSON contains the field even if it is absent from the message
+     * @param leftOutWhenZero whether JSON omits the field if the message has a zero value
      */
     public record Slot(int number, Cardinality cardinality, Field.WireType value, @Nullable Field field, byte[] key,
             int keyLength,
@@ -51,7 +50,7 @@ public final class WireLayout {
             return field;
         }
 
-        /** The type of a message value; must not be called for others. */
+        /** Returns the type of a message value. Must not be called for other slots. */
         public ObjectType messageType() {
             if (type == null) {
                 throw new IllegalStateException("slot " + number + " has no message");
@@ -59,7 +58,7 @@ public final class WireLayout {
             return type;
         }
 
-        /** The layout of an embedded message; must not be called for others. */
+        /** Returns the layout of an embedded message. Must not be called for other slots. */
         public WireLayout inlineLayout() {
             if (inline == null) {
                 throw new IllegalStateException("slot " + number + " is not embedded");
@@ -68,10 +67,10 @@ public final class WireLayout {
         }
     }
 
-    /** Above this the table by number would waste memory; the API's largest is below 60. */
+    /** Maximum field number, which bounds the lookup table by number. The API's largest is below 60. */
     private static final int MAX_FIELD_NUMBER = 4096;
 
-    /** The type of wrapped lists, which the tables give as plain lists. */
+    /** The type of lists that protobuf wraps in a message, which the tables describe as plain lists. */
     private static final ObjectType WRAPPED_LIST = new ObjectType("list of strings");
 
     static {
@@ -100,7 +99,7 @@ public final class WireLayout {
         kept = Arrays.copyOf(places, size);
     }
 
-    /** The layout of these fields; those without a protobuf form are left out. */
+    /** Builds the layout of the fields that have a protobuf encoding. */
     static WireLayout of(Iterable<Field> fields) {
         return of(fields, 0);
     }
@@ -165,7 +164,7 @@ public final class WireLayout {
                 field.omitEmpty() && !field.pointer() && (wire.type() != Field.WireType.MESSAGE || field.omitZero()));
     }
 
-    /** Whether JSON has a list of texts where protobuf has a message around it. */
+    /** Whether a JSON list of strings is wrapped in a message in protobuf. */
     private static boolean isWrapped(Shape shape, Field.Wire wire) {
         return wire.type() == Field.WireType.MESSAGE && shape instanceof Shape.ListOf list
                 && list.element() instanceof Shape.Scalar;
@@ -179,12 +178,12 @@ public final class WireLayout {
                 && !field.omitZero() && field.shape() instanceof Shape.Structure;
     }
 
-    /** How many slots JSON has even when the message lacks them. */
+    /** Returns the number of slots that JSON contains even if they are absent from the message. */
     public int keptSize() {
         return kept.length;
     }
 
-    /** The place of one of the slots that JSON has even when the message lacks them, in ascending order. */
+    /** Returns the index of the n-th slot that JSON contains even if it is absent from the message. */
     public int kept(int index) {
         return kept[index];
     }
@@ -194,12 +193,12 @@ public final class WireLayout {
         return slots.length;
     }
 
-    /** The slot at a place in ascending order of field numbers. */
+    /** Returns the slot at an index. Slots are sorted by field number. */
     public Slot slot(int index) {
         return slots[index];
     }
 
-    /** The place of the field number, or -1 where the type has none. */
+    /** Returns the slot index for a field number, or -1 if the field is unknown. */
     public int index(int fieldNumber) {
         return fieldNumber >= 0 && fieldNumber < indexByNumber.length ? indexByNumber[fieldNumber] : -1;
     }

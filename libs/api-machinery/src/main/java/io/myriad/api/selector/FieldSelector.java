@@ -10,21 +10,22 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 
 /**
- * A field selector: fields that must, or must not, have given values; all conditions must hold. Which fields a kind
- * has is for the caller to know. Grammar, escapes and errors as apimachinery's {@code fields.ParseSelector}. Immutable.
+ * A field selector: requirements that fields have, or do not have, given values. All must match. The caller checks
+ * which fields a kind supports. Grammar, escapes and errors are those of apimachinery's {@code fields.ParseSelector}.
+ * Immutable.
  */
 public final class FieldSelector {
     private static final FieldSelector EVERYTHING = new FieldSelector(List.of());
 
     /**
-     * One condition.
+     * One requirement of a field selector.
      *
      * @param field such as {@code spec.nodeName}
-     * @param equal whether the field must have the value, rather than not have it
+     * @param equal true for {@code =}, false for {@code !=}
      * @param value the value, unescaped
      */
     public record Requirement(String field, boolean equal, String value) {
-        /** Whether a field with this value meets the condition; null, for a field that is not set, counts as empty. */
+        /** Whether a field's value matches. Null, for an unset field, counts as the empty string. */
         public boolean matches(@Nullable String actual) {
             return value.equals(actual == null ? "" : actual) == equal;
         }
@@ -50,8 +51,8 @@ public final class FieldSelector {
      * Parses the {@code fieldSelector} of a request.
      *
      * @param text such as {@code metadata.name=a,spec.nodeName!=b}; a backslash escapes a comma, an equals sign or a
-     *            backslash in values; empty terms are skipped
-     * @throws StatusException 400 when a term has no operator or a wrong escape
+     *         backslash in values; empty terms are skipped
+     * @throws StatusException 400 if a term has no operator or an invalid escape
      */
     public static FieldSelector parse(String text) {
         List<String> terms = split(text);
@@ -59,7 +60,7 @@ public final class FieldSelector {
         List<Requirement> requirements = new ArrayList<>(terms.size());
         for (String term : terms) {
             Requirement requirement = term.isEmpty() ? null : requirement(text, term);
-            // As in upstream, a term that says nothing selects everything.
+            // As in upstream, a term with an empty field and value matches everything.
             if (requirement != null && !(requirement.field().isEmpty() && requirement.value().isEmpty())) {
                 requirements.add(requirement);
             }
@@ -117,9 +118,9 @@ public final class FieldSelector {
     }
 
     /**
-     * Whether an object is selected.
+     * Whether an object matches.
      *
-     * @param fields gives a field's value, or null when it is not set
+     * @param fields returns a field's value, or null if it is not set
      */
     public boolean matches(Function<String, @Nullable String> fields) {
         for (int i = 0; i < requirements.size(); i++) {
@@ -131,7 +132,7 @@ public final class FieldSelector {
         return true;
     }
 
-    /** The value that this field must have in every selected object, or null when none is demanded. */
+    /** Returns the value that the selector requires a field to equal, or null if it requires none. */
     public @Nullable String requiredValue(String field) {
         for (Requirement requirement : requirements) {
             if (requirement.equal() && requirement.field().equals(field)) {
@@ -141,7 +142,7 @@ public final class FieldSelector {
         return null;
     }
 
-    /** The conditions, in the order of their texts. */
+    /** Returns the requirements, sorted by their string form. */
     public List<Requirement> requirements() {
         return requirements;
     }
@@ -159,7 +160,7 @@ public final class FieldSelector {
         return requirements.hashCode();
     }
 
-    /** The selector in its grammar; parsing it again gives an equal one. */
+    /** Returns the selector's string form, which parses to an equal selector. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

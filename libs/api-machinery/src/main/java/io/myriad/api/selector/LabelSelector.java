@@ -16,9 +16,9 @@ import io.myriad.api.StatusException;
 import io.myriad.api.selector.Requirement.Operator;
 
 /**
- * A label selector: conditions that all must hold, in order of their keys. It comes from text (the {@code labelSelector}
- * parameter; grammar and errors as apimachinery's {@code labels.Parse}) or from a {@code metav1.LabelSelector}.
- * Immutable.
+ * A label selector: requirements, sorted by key, that must all match. It is parsed from a string (the
+ * {@code labelSelector} parameter, with the grammar and errors of apimachinery's {@code labels.Parse}) or converted
+ * from a {@code metav1.LabelSelector}. Immutable.
  */
 public final class LabelSelector {
     private static final LabelSelector EVERYTHING = new LabelSelector(List.of(), false);
@@ -52,7 +52,7 @@ public final class LabelSelector {
         return of(new LabelSelectorParser(text).parse());
     }
 
-    /** The selector whose conditions are these. */
+    /** Returns a selector with the given requirements. */
     public static LabelSelector of(List<Requirement> requirements) {
         if (requirements.isEmpty()) {
             return EVERYTHING;
@@ -62,7 +62,7 @@ public final class LabelSelector {
         return new LabelSelector(List.copyOf(sorted), false);
     }
 
-    /** The selector of objects that have all these labels. */
+    /** Returns a selector for objects that have all these labels. */
     public static LabelSelector ofLabels(Map<String, String> labels) {
         List<Requirement> requirements = new ArrayList<>(labels.size());
         labels.forEach((key, value) -> requirements.add(new Requirement(key, Operator.EQUALS, Set.of(value))));
@@ -70,11 +70,10 @@ public final class LabelSelector {
     }
 
     /**
-     * The selector that an API object's {@code metav1.LabelSelector} means: an empty one matches everything, an absent
-     * one nothing.
+     * Converts a {@code metav1.LabelSelector}. An empty one matches everything, and an absent one nothing.
      *
-     * @param selector the object, or null (or JSON's null) when the field is absent
-     * @throws StatusException 400 when a key, an operator or a value is invalid
+     * @param selector the selector; null or JSON null if the field is absent
+     * @throws StatusException 400 if a key, operator or value is invalid
      */
     public static LabelSelector of(@Nullable JsonNode selector) {
         if (selector == null || selector.isMissingNode() || selector.isNull()) {
@@ -100,10 +99,10 @@ public final class LabelSelector {
     }
 
     /**
-     * What is wrong with an API object's {@code metav1.LabelSelector}.
+     * Validates a {@code metav1.LabelSelector}.
      *
-     * @param selector the object, or null when the field is absent, which is no error
-     * @param path where it stands, such as {@code spec.selector}
+     * @param selector the selector; null if the field is absent, which is valid
+     * @param path its field path, such as {@code spec.selector}
      */
     public static List<FieldError> validate(@Nullable JsonNode selector, String path) {
         return LabelSelectorRules.validate(selector, path);
@@ -120,17 +119,17 @@ public final class LabelSelector {
         return !nothing;
     }
 
-    /** The conditions, sorted by key. Empty for {@link #everything()} and for {@link #nothing()}. */
+    /** Returns the requirements, sorted by key. Empty for {@link #everything()} and for {@link #nothing()}. */
     public List<Requirement> requirements() {
         return requirements;
     }
 
-    /** Whether every object is selected whatever its labels are. */
+    /** Whether this selector matches every object. */
     public boolean isEverything() {
         return requirements.isEmpty() && !nothing;
     }
 
-    /** Whether no object can be selected; contradicting conditions are not looked for. */
+    /** Whether this is the selector that matches nothing. Contradictory requirements are not detected. */
     public boolean isNothing() {
         return nothing;
     }
@@ -146,7 +145,7 @@ public final class LabelSelector {
         return requirements.hashCode() * 31 + Boolean.hashCode(nothing);
     }
 
-    /** The selector in its grammar, keys and values sorted; as a Scale's {@code status.selector} has it. */
+    /** Returns the selector's string form with sorted keys and values, as in a Scale's {@code status.selector}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

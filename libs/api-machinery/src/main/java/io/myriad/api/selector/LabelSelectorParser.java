@@ -14,16 +14,19 @@ import io.myriad.api.selector.Requirement.Operator;
 import io.myriad.api.value.Names;
 
 /**
- * Recursive descent over the label selector grammar:
+ * A recursive descent parser for label selectors:
  *
  * <pre>
  * selector    := [ requirement { "," requirement } ]
- * requirement := [ "!" ] key | key ( "=" | "==" | "!=" | "&gt;" | "&lt;" ) [ value ] | key ( "in" | "notin" ) "(" values ")"
+ * requirement := [ "!" ] key
+ *              | key ( "=" | "==" | "!=" | "&gt;" | "&lt;" ) [ value ]
+ *              | key ( "in" | "notin" ) "(" values ")"
  * values      := [ value ] { "," [ value ] }
  * </pre>
  *
- * A missing value is the empty one, so that {@code a=}, {@code a in ()} and {@code a in (b,)} are valid. {@code in} and
- * {@code notin} are words of the grammar only after a key; elsewhere they are keys and values. White space separates.
+ * A missing value is the empty string, so {@code a=}, {@code a in ()} and {@code a in (b,)} are valid. {@code in} and
+ * {@code notin} are keywords only after a key; elsewhere they are ordinary keys and values. Whitespace separates
+ * tokens.
  */
 final class LabelSelectorParser {
     private enum Kind {

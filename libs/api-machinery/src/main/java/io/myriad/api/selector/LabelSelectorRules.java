@@ -20,8 +20,8 @@ final class LabelSelectorRules {
     private LabelSelectorRules() {}
 
     /**
-     * A checked requirement. The message is an aggregate of field errors with paths relative to the requirement, as
-     * clients of the real API see it.
+     * Validates and creates a requirement. As in upstream, the error message aggregates field errors with paths
+     * relative to the requirement.
      */
     static Requirement requirement(String key, Operator operator, SortedSet<String> values) {
         List<FieldError> errors = new ArrayList<>();
@@ -62,7 +62,7 @@ final class LabelSelectorRules {
         return new Requirement(key, operator, values);
     }
 
-    /** One error as it is, several in brackets, each text once. */
+    /** Formats errors like upstream's aggregate: without duplicates, and in brackets if there are several. */
     static String aggregate(List<FieldError> errors) {
         List<String> texts = errors.stream().map(error -> error.field() + ": " + error.detail()).distinct().toList();
         return texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]";
@@ -76,7 +76,7 @@ final class LabelSelectorRules {
         return new FieldError(FieldError.Type.INVALID, "values", "Invalid value: " + shown + "]: " + detail);
     }
 
-    /** The errors of a {@code metav1.LabelSelector}, as apimachinery's {@code ValidateLabelSelector} finds them. */
+    /** Validates a {@code metav1.LabelSelector}, like apimachinery's {@code ValidateLabelSelector}. */
     static List<FieldError> validate(@Nullable JsonNode selector, String path) {
         List<FieldError> errors = new ArrayList<>();
         if (selector == null || selector.isNull() || selector.isMissingNode()) {

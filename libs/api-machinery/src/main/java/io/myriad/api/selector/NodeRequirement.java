@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The nodes a pod may run on: its node selector and its required node affinity.
+ * A pod's node selector and required node affinity.
  *
  * @param labels the node selector
- * @param terms the required affinity, of which one term must match; null when the pod has none, so that an empty list
- *            matches no node
- * @param names the only nodes that can match, as every term names its own; null when that is not so. Finding a
- *            DaemonSet's node then takes no search.
+ * @param terms the required node selector terms, one of which must match; null if the pod has none. An empty list
+ *         matches no node
+ * @param names the only nodes that can match, if every term selects nodes by name; otherwise null. It avoids a search
+ *         for the node of a DaemonSet pod
  */
 public record NodeRequirement(LabelSelector labels, @Nullable List<NodeTerm> terms, @Nullable Set<String> names) {
-    /** Every node. */
+    /** Matches every node. */
     public static final NodeRequirement NONE = new NodeRequirement(LabelSelector.everything(), null, null);
 
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -32,7 +32,7 @@ public record NodeRequirement(LabelSelector labels, @Nullable List<NodeTerm> ter
 
     public boolean isNone() { return terms == null && labels.isEverything(); }
 
-    /** Whether a node of this name and with these labels will do. */
+    /** Whether a node with this name and these labels matches. */
     public boolean matches(String name, Map<String, String> nodeLabels) {
         if (!labels.matches(nodeLabels)) {
             return false;
@@ -48,7 +48,7 @@ public record NodeRequirement(LabelSelector labels, @Nullable List<NodeTerm> ter
         return false;
     }
 
-    /** Reads it from the spec of a pod. */
+    /** Reads the node selector and required node affinity from a pod's spec. */
     public static NodeRequirement of(JsonNode spec) {
         JsonNode required = spec.path("affinity").path("nodeAffinity").path(REQUIRED);
         JsonNode selector = spec.path("nodeSelector");
@@ -64,7 +64,7 @@ public record NodeRequirement(LabelSelector labels, @Nullable List<NodeTerm> ter
         return of(labels, required);
     }
 
-    /** Nodes with these labels that one term of a node selector matches. */
+    /** Combines a label selector with a {@code NodeSelector}, one of whose terms must match. */
     public static NodeRequirement of(LabelSelector labels, JsonNode required) {
         JsonNode terms = required.path("nodeSelectorTerms");
         List<NodeTerm> read = new ArrayList<>();
@@ -76,7 +76,7 @@ public record NodeRequirement(LabelSelector labels, @Nullable List<NodeTerm> ter
         return new NodeRequirement(labels, read, names(terms));
     }
 
-    /** The only nodes that the terms can match, or null when a term does not name its nodes. */
+    /** Returns the only node names that the terms can match, or null if a term does not select by name. */
     private static @Nullable Set<String> names(JsonNode terms) {
         if (terms.isEmpty()) {
             return null;

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A term of a node selector: conditions on a node's labels and fields that all must hold.
+ * A {@code NodeSelectorTerm}: requirements on a node's labels and fields that must all match.
  *
- * @param labels conditions on labels
- * @param fields conditions on fields; nodes have one, {@code metadata.name}
- * @param valid false when the term could not be read, which then matches nothing
+ * @param labels the {@code matchExpressions}
+ * @param fields the {@code matchFields}; only {@code metadata.name} is supported
+ * @param valid false if the term could not be parsed; it then matches nothing
  */
 public record NodeTerm(LabelSelector labels, List<FieldSelector.Requirement> fields, boolean valid) {
-    /** The one field that terms can ask for. */
+    /** The only field supported in {@code matchFields}. */
     public static final String NAME_FIELD = "metadata.name";
 
     public NodeTerm {
         fields = List.copyOf(fields);
     }
 
-    /** Whether a node of this name and with these labels meets all conditions. */
+    /** Whether a node with this name and these labels matches all requirements. */
     public boolean matches(String name, Map<String, String> nodeLabels) {
         if (!valid || !labels.matches(nodeLabels)) {
             return false;
@@ -38,12 +38,12 @@ public record NodeTerm(LabelSelector labels, List<FieldSelector.Requirement> fie
         return true;
     }
 
-    /** Whether it has no conditions; such a term counts as if it was not there. */
+    /** Whether a term has no requirements. Such terms are ignored. */
     public static boolean isEmpty(JsonNode term) {
         return term.path("matchExpressions").isEmpty() && term.path("matchFields").isEmpty();
     }
 
-    /** Reads a term of a pod's affinity. */
+    /** Parses a {@code NodeSelectorTerm}. */
     public static NodeTerm of(JsonNode term) {
         List<Requirement> labels = new ArrayList<>();
         List<FieldSelector.Requirement> fields = new ArrayList<>(0);

@@ -8,31 +8,31 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One condition on one label.
+ * A requirement on one label.
  *
  * @param key the label's key
- * @param operator how the label's value is compared
- * @param values what it is compared with, sorted: one value for {@code EQUALS}, {@code NOT_EQUALS}, {@code GREATER_THAN}
- *            and {@code LESS_THAN}, at least one for {@code IN} and {@code NOT_IN}, none for the others
+ * @param operator the comparison operator
+ * @param values the values to compare with, sorted: one for {@code EQUALS}, {@code NOT_EQUALS}, {@code GREATER_THAN}
+ *         and {@code LESS_THAN}, at least one for {@code IN} and {@code NOT_IN}, none for the others
  */
 public record Requirement(String key, Operator operator, Set<String> values) {
-    /** The ways to compare. */
+    /** The operators of label selectors. */
     public enum Operator {
-        /** The label is there and has the one value. */
+        /** The label exists and has the value. */
         EQUALS("="),
         /** The label is absent or has another value. */
         NOT_EQUALS("!="),
-        /** The label is there and has one of the values. */
+        /** The label exists and has one of the values. */
         IN(" in "),
         /** The label is absent or has none of the values. */
         NOT_IN(" notin "),
-        /** The label is there. */
+        /** The label exists. */
         EXISTS(""),
         /** The label is absent. */
         DOES_NOT_EXIST(""),
-        /** The label is a decimal integer above the value. */
+        /** The label is a decimal integer greater than the value. */
         GREATER_THAN(">"),
-        /** The label is a decimal integer below the value. */
+        /** The label is a decimal integer less than the value. */
         LESS_THAN("<");
 
         private final String text;
@@ -47,9 +47,9 @@ public record Requirement(String key, Operator operator, Set<String> values) {
     }
 
     /**
-     * Whether a label meets this condition. Readers of encoded objects look up the key themselves and call this.
+     * Whether a label's value matches. Readers of encoded objects look up the key themselves and call this.
      *
-     * @param value the label's value, or null when the object has no such label
+     * @param value the label's value, or null if the object has no such label
      */
     public boolean matches(@Nullable String value) {
         return switch (operator) {
@@ -62,7 +62,10 @@ public record Requirement(String key, Operator operator, Set<String> values) {
         };
     }
 
-    /** The sign of {@code value} minus the required number; 0, which meets neither order, when it is no number. */
+    /**
+     * Compares a label's value with the requirement's number. Returns 0, which matches neither operator, if the value
+     * is not a number.
+     */
     private int compare(@Nullable String value) {
         if (value == null || !isInteger(value)) {
             return 0;
@@ -71,7 +74,7 @@ public record Requirement(String key, Operator operator, Set<String> values) {
         return isInteger(bound) ? Long.compare(Long.parseLong(value), Long.parseLong(bound)) : 0;
     }
 
-    /** Whether {@code text} is a decimal number of 64 bits with an optional sign. */
+    /** Whether {@code text} is a 64-bit decimal integer with an optional sign. */
     static boolean isInteger(String text) {
         int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
         if (text.length() == start) {
@@ -93,7 +96,7 @@ public record Requirement(String key, Operator operator, Set<String> values) {
         }
     }
 
-    /** The condition in the selector grammar; parsing it again gives an equal one. */
+    /** Returns the requirement's string form, which parses to an equal requirement. */
     @Override
     public String toString() {
         return switch (operator) {

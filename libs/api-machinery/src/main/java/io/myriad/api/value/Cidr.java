@@ -7,16 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A range of addresses, such as {@code 10.0.0.0/8}.
+ * An IP address range in CIDR notation, such as {@code 10.0.0.0/8}.
  *
- * @param first its first address, as a number
- * @param prefix how many bits its addresses have in common
- * @param bits how many bits an address has: 32 or 128
+ * @param first the first address, as a number
+ * @param prefix the prefix length
+ * @param bits the address length: 32 or 128
  */
 public record Cidr(BigInteger first, int prefix, int bits) {
     private static final Pattern ZEROS = Pattern.compile("\\b0(:0)+\\b");
 
-    /** @throws IllegalArgumentException if it is none */
+    /** @throws IllegalArgumentException if the text is not a valid CIDR */
     public static Cidr parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("\\d{1,3}")) {
@@ -32,9 +32,9 @@ public record Cidr(BigInteger first, int prefix, int bits) {
     }
 
     /**
-     * A single address.
+     * Returns the range of a single IP address.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not a valid address
      */
     public static Cidr ofAddress(String text) {
         byte[] address = InetAddress.ofLiteral(text).getAddress();
@@ -52,17 +52,17 @@ public record Cidr(BigInteger first, int prefix, int bits) {
         return contains(other) || other.contains(this);
     }
 
-    /** One of the equal parts into which a longer prefix divides it. */
+    /** Returns the subnet with the given index among those with a longer prefix. */
     public Cidr part(int index, int newPrefix) {
         return new Cidr(first.add(BigInteger.valueOf(index).shiftLeft(bits - newPrefix)), newPrefix, bits);
     }
 
-    /** In which of these parts a range begins that it contains. */
+    /** Returns the index of the subnet, of the given prefix length, in which a contained range starts. */
     public int indexOf(Cidr other, int newPrefix) {
         return other.first.subtract(first).shiftRight(bits - newPrefix).intValueExact();
     }
 
-    /** The first address, with the longest run of zeros left out: RFC 5952. */
+    /** Formats the first address. IPv6 addresses are compressed as in RFC 5952. */
     public String address() {
         if (isIpv4()) {
             int number = first.intValue();

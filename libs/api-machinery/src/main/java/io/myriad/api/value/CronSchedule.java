@@ -14,20 +14,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a CronJob runs: five fields of cron, a word such as {@code @daily}, or {@code @every 1h30m}. Times that summer time
- * skips are skipped, and those that it repeats are repeated. Immutable.
+ * The schedule of a CronJob: five cron fields, a descriptor such as {@code @daily}, or {@code @every 1h30m}. Times that
+ * a daylight saving transition skips are skipped, and those that it repeats are repeated. Immutable.
  */
 public final class CronSchedule {
     private static final String EVERY = "@every ";
     private static final Map<String, String> WORDS = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
             "@monthly", "0 0 1 * *", "@weekly", "0 0 * * 0", "@daily", "0 0 * * *", "@midnight", "0 0 * * *", "@hourly",
             "0 * * * *");
-    /** A day that has not come after so many years never comes, such as 31 February. */
+    /**
+     * Number of years searched for the next time. A schedule without a match by then, such as 31 February, never runs.
+     */
     private static final int YEARS_MAX = 5;
 
     private final Fields fields;
     private final ZoneId zone;
-    /** Null for a schedule of fields. */
+    /** The interval of an {@code @every} schedule; otherwise null. */
     private final @Nullable Duration period;
 
     private record Fields(Field minutes, Field hours, Field days, Field months, Field weekdays) {
@@ -48,7 +50,10 @@ public final class CronSchedule {
                     Field.of(parts[4], 0, 6, List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat")));
         }
 
-        /** A day has to match both fields if one of them has an asterisk, and one of them otherwise. */
+        /**
+         * Whether the day matches. It must match both day of month and day of week if one of them is an asterisk, and
+         * otherwise either.
+         */
         boolean hasDay(ZonedDateTime time) {
             boolean day = days.has(time.getDayOfMonth());
             boolean weekday = weekdays.has(time.getDayOfWeek().getValue() % 7);
@@ -57,10 +62,10 @@ public final class CronSchedule {
     }
 
     /**
-     * The numbers that a field allows.
+     * The values that a cron field matches.
      *
-     * @param bits one for each number
-     * @param any whether it has an asterisk without a step
+     * @param bits one bit per matching value
+     * @param any whether the field is an asterisk without a step
      */
     private record Field(long bits, boolean any) {
         boolean has(int number) {
@@ -139,10 +144,10 @@ public final class CronSchedule {
     }
 
     /**
-     * Reads a schedule.
+     * Parses a schedule.
      *
-     * @param zone the time zone that its fields are in
-     * @throws IllegalArgumentException in the words of robfig/cron, which upstream uses, when it is none
+     * @param zone the time zone of its fields
+     * @throws IllegalArgumentException if it is invalid, with the message of robfig/cron, which upstream uses
      */
     public static CronSchedule parse(String text, ZoneId zone) {
         if (text.isEmpty()) {
@@ -170,7 +175,10 @@ public final class CronSchedule {
         }
     }
 
-    /** Upstream no longer accepts such schedules, but still follows those that are stored. */
+    /**
+     * Parses a schedule with a {@code TZ=} or {@code CRON_TZ=} prefix. Upstream rejects new ones, but still runs those
+     * that are stored.
+     */
     private static CronSchedule parseZoned(String text) {
         int space = text.indexOf(' ');
         if (space < 0) {
@@ -185,19 +193,19 @@ public final class CronSchedule {
         return parseTimes(text.substring(space).strip(), zone);
     }
 
-    /** The time zone with a name of the IANA database, or null. */
+    /** Returns the time zone with an IANA name, or null if it is unknown. */
     public static @Nullable ZoneId zone(String name) {
         return ZoneRulesProvider.getAvailableZoneIds().contains(name) ? ZoneId.of(name) : null;
     }
 
-    /** The first time after this one; null when there is none within five years. */
+    /** Returns the next scheduled time after the given one, or null if there is none within five years. */
     public @Nullable Instant next(Instant after) {
         Instant second = after.truncatedTo(ChronoUnit.SECONDS);
         if (period != null) {
             return second.plus(period);
         }
         if (fields.minutes.bits == 0 || fields.hours.bits == 0) {
-            return null; // a field of commas alone; searching would visit every minute
+            return null; // a field with only commas matches nothing; the search would visit every minute
         }
         ZonedDateTime time = second.plusSeconds(1).atZone(zone);
         int lastYear = time.getYear() + YEARS_MAX;
@@ -218,7 +226,10 @@ public final class CronSchedule {
         return null;
     }
 
-    /** The start of a later day. Where clocks are set back across midnight it occurs twice, and the first may be past. */
+    /**
+     * Advances to the start of a later day. If clocks are set back across midnight it occurs twice, and the first
+     * occurrence may be in the past.
+     */
     private ZonedDateTime advanceTo(ZonedDateTime time, LocalDate day) {
         ZonedDateTime start = day.atStartOfDay(zone);
         return start.isAfter(time) ? start : time.plusSeconds(60L - time.getSecond());

@@ -1,6 +1,6 @@
 package io.myriad.api.value;
 
-/** Durations as Go writes them: {@code 1h30m0s}, {@code 1.5s}, {@code 300ms}; a signed number of nanoseconds. */
+/** Parses and formats Go durations, such as {@code 1h30m0s}, {@code 1.5s} or {@code 300ms}, as signed nanoseconds. */
 public final class GoDuration {
     private static final long SECOND = 1_000_000_000L;
     private static final long MINUTE = 60 * SECOND;
@@ -9,10 +9,10 @@ public final class GoDuration {
     private GoDuration() {}
 
     /**
-     * Reads a duration: signed decimal numbers, each with a unit of {@code ns us µs ms s m h}.
+     * Parses a duration: signed decimal numbers, each with one of the units {@code ns us µs ms s m h}.
      *
      * @return nanoseconds
-     * @throws IllegalArgumentException in Go's words when the text is no duration
+     * @throws IllegalArgumentException with Go's message if the text is invalid
      */
     public static long parse(String text) {
         int at = 0;
@@ -27,7 +27,7 @@ public final class GoDuration {
         if (at == text.length()) {
             throw invalid(text);
         }
-        // Summed as a negative number, whose range has room for the smallest duration.
+        // Accumulate negatively, so that Long.MIN_VALUE can be represented.
         long total = 0;
         while (at < text.length()) {
             int from = at;
@@ -111,7 +111,7 @@ public final class GoDuration {
         return new IllegalArgumentException("time: invalid duration \"" + text + '"');
     }
 
-    /** The duration's text; {@code 0s} for none. */
+    /** Formats a duration like Go's {@code Duration.String}; zero is {@code 0s}. */
     public static String format(long nanos) {
         if (nanos == 0) {
             return "0s";
@@ -120,7 +120,7 @@ public final class GoDuration {
         if (nanos < 0) {
             out.append('-');
         }
-        // Taken apart with unsigned arithmetic, so that the smallest duration needs no case of its own.
+        // Unsigned arithmetic avoids a special case for Long.MIN_VALUE.
         long size = nanos < 0 ? -nanos : nanos;
         if (Long.compareUnsigned(size, SECOND) < 0) {
             String unit = size < 1000 ? "ns" : size < 1_000_000 ? "\u00b5s" : "ms";
@@ -139,7 +139,7 @@ public final class GoDuration {
         return out.append('s').toString();
     }
 
-    /** {@code value / 10^digits} without trailing zeros. */
+    /** Appends {@code value / 10^digits} without trailing zeros. */
     private static void decimal(StringBuilder out, long value, int digits) {
         long power = 1;
         for (int i = 0; i < digits; i++) {

@@ -1,10 +1,7 @@
 package io.myriad.api.value;
 
-/**
- * A number or a text, such as a port's number or name, or an amount or percentage.
- */
+/** An integer or a string, such as a port number or name, or a count or percentage. */
 public sealed interface IntOrString {
-    /** A number. */
     record Number(int value) implements IntOrString {
         @Override
         public String toString() {
@@ -12,7 +9,6 @@ public sealed interface IntOrString {
         }
     }
 
-    /** A text. */
     record Text(String value) implements IntOrString {
         @Override
         public String toString() {
@@ -21,10 +17,10 @@ public sealed interface IntOrString {
     }
 
     /**
-     * The amount that this stands for, where a text is a percentage of {@code total}.
+     * Returns the integer, or for a percentage string that share of {@code total}.
      *
-     * @param roundUp whether a fraction counts as one more
-     * @throws IllegalArgumentException in upstream's words when the text is no percentage
+     * @param roundUp whether to round a fraction up instead of down
+     * @throws IllegalArgumentException with upstream's message if the string is not a percentage
      */
     default int scaled(int total, boolean roundUp) {
         return switch (this) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 public final class JsonValues {
     private JsonValues() {}
 
-    /** Whether two values are the same. */
+    /** Whether two values are semantically equal. */
     public static boolean equal(JsonNode left, JsonNode right) {
         if (left == right) {
             return true;
@@ -57,7 +57,7 @@ public final class JsonValues {
         return true;
     }
 
-    /** A total order over values of any type, in which values that are the same compare as 0. */
+    /** A total order over values of any type, consistent with {@link #equal}. */
     public static int compare(JsonNode left, JsonNode right) {
         int rank = Integer.compare(rank(left), rank(right));
         if (rank != 0) {

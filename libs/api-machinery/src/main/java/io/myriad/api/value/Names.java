@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rules for names, keys and label values. Each check returns the sentences that upstream's answer carries, as clients
- * show and compare them, and an empty list for a valid text. Texts are scanned by hand in one pass: the patterns in the
- * sentences are for people, a backtracking matcher would let a long name exhaust the stack.
+ * Validates names, keys and label values. Each method returns upstream's error messages, because clients display and
+ * compare them, or an empty list if the value is valid. Values are scanned by hand in one pass: the regular expressions
+ * appear only in the messages, because a backtracking matcher could overflow the stack on a long name.
  */
 public final class Names {
     private static final int MAX_LABEL = 63;
@@ -49,7 +49,9 @@ public final class Names {
 
     private Names() {}
 
-    /** A DNS label (RFC 1123): most object names that become host names, namespaces, container names. */
+    /**
+     * Validates a DNS label (RFC 1123), as required for namespaces, containers, and most names that become hostnames.
+     */
     public static List<String> dns1123Label(String value) {
         List<String> problems = tooLong(value, MAX_LABEL, "characters");
         if (!isLabel(value, 0, value.length(), false)) {
@@ -60,7 +62,7 @@ public final class Names {
         return problems;
     }
 
-    /** A DNS subdomain (RFC 1123): the usual rule for object names. */
+    /** Validates a DNS subdomain (RFC 1123), the usual rule for object names. */
     public static List<String> dns1123Subdomain(String value) {
         return subdomain(value, "characters");
     }
@@ -73,7 +75,7 @@ public final class Names {
         return problems;
     }
 
-    /** A DNS subdomain whose labels may contain and start with underscores. */
+    /** Validates a DNS subdomain whose labels may contain and start with underscores. */
     public static List<String> dns1123SubdomainWithUnderscore(String value) {
         List<String> problems = tooLong(value, MAX_SUBDOMAIN, "characters");
         if (!isDotted(value, 0, true)) {
@@ -82,7 +84,7 @@ public final class Names {
         return problems;
     }
 
-    /** A DNS label that starts with a letter (RFC 1035): names of services. */
+    /** Validates a DNS label that starts with a letter (RFC 1035), as used for Service names. */
     public static List<String> dns1035Label(String value) {
         List<String> problems = tooLong(value, MAX_LABEL, "characters");
         if (!isLabel(value, 0, value.length(), false) || !isLower(value.charAt(0))) {
@@ -91,7 +93,7 @@ public final class Names {
         return problems;
     }
 
-    /** A subdomain behind {@code *.}. */
+    /** Validates a DNS subdomain with the prefix {@code *.}. */
     public static List<String> wildcardDns1123Subdomain(String value) {
         List<String> problems = tooLong(value, MAX_SUBDOMAIN, "characters");
         if (!value.startsWith("*.") || !isDotted(value, 2, false)) {
@@ -101,7 +103,10 @@ public final class Names {
         return problems;
     }
 
-    /** A key of labels, annotations (in lower case), finalizers, resources: an optional subdomain, a slash, a name. */
+    /**
+     * Validates a qualified name: a name with an optional DNS subdomain prefix and slash. Used for label keys,
+     * lower-cased annotation keys, finalizers and resource names.
+     */
     public static List<String> qualifiedName(String value) {
         List<String> problems = new ArrayList<>();
         int slash = value.indexOf('/');
@@ -131,7 +136,7 @@ public final class Names {
         return problems;
     }
 
-    /** A label's value. */
+    /** Validates a label value. */
     public static List<String> labelValue(String value) {
         List<String> problems = tooLong(value, MAX_LABEL, "bytes");
         if (!value.isEmpty() && !isLabelKeyName(value)) {
@@ -140,7 +145,7 @@ public final class Names {
         return problems;
     }
 
-    /** A name that can be part of a path: RBAC names and others with few rules. Empty names pass. */
+    /** Validates a name that only has to be a valid URL path segment, such as RBAC names. An empty name is accepted. */
     public static List<String> pathSegment(String value) {
         if (value.equals(".") || value.equals("..")) {
             return List.of("may not be '" + value + "'");
@@ -148,7 +153,7 @@ public final class Names {
         return pathSegmentPrefix(value);
     }
 
-    /** The beginning of a name for {@link #pathSegment}. */
+    /** Validates a name prefix for {@link #pathSegment}. */
     public static List<String> pathSegmentPrefix(String value) {
         List<String> problems = new ArrayList<>();
         for (String part : List.of("/", "%")) {
@@ -159,7 +164,7 @@ public final class Names {
         return problems;
     }
 
-    /** An identifier of C: letters, digits and underscores, no digit first. */
+    /** Validates a C identifier: letters, digits and underscores, not starting with a digit. */
     public static List<String> cIdentifier(String value) {
         boolean valid = !value.isEmpty() && !isDigit(value.charAt(0));
         for (int i = 0; i < value.length(); i++) {
@@ -170,7 +175,7 @@ public final class Names {
                 : List.of(pattern(C_IDENTIFIER_MESSAGE, "[A-Za-z_][A-Za-z0-9_]*", "my_name", "MY_NAME", "MyName"));
     }
 
-    /** The name of an environment variable by today's rule: printable ASCII without {@code =}. */
+    /** Validates an environment variable name by the relaxed rule: printable ASCII except {@code =}. */
     public static List<String> relaxedEnvironmentVariable(String value) {
         List<String> problems = new ArrayList<>();
         if (value.isEmpty()) {
@@ -186,7 +191,7 @@ public final class Names {
         return problems;
     }
 
-    /** A key of a config map or secret. */
+    /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
         List<String> problems = tooLong(value, MAX_SUBDOMAIN, "characters");
         if (!isConfigKey(value)) {
@@ -196,7 +201,7 @@ public final class Names {
         return problems;
     }
 
-    /** The name of an HTTP header. */
+    /** Validates an HTTP header name. */
     public static List<String> httpHeader(String value) {
         boolean valid = !value.isEmpty();
         for (int i = 0; i < value.length(); i++) {
@@ -205,7 +210,7 @@ public final class Names {
         return valid ? List.of() : List.of(pattern(HTTP_HEADER_MESSAGE, "[-A-Za-z0-9]+", "X-Header-Name"));
     }
 
-    /** A path that begins with a domain: controllers, and what else has to be unique without being registered. */
+    /** Validates a domain-prefixed path, such as the controller name {@code example.com/controller}. */
     public static List<String> domainPrefixedPath(String value) {
         int slash = value.indexOf('/');
         if (slash < 1 || slash == value.length() - 1) {
@@ -221,7 +226,7 @@ public final class Names {
         return problems;
     }
 
-    /** The name of a port. */
+    /** Validates a port name. */
     public static List<String> portName(String value) {
         List<String> problems = tooLong(value, MAX_PORT_NAME, "characters");
         boolean charset = !value.isEmpty();
@@ -246,19 +251,19 @@ public final class Names {
         return problems;
     }
 
-    /** The number of a port. */
+    /** Validates a port number. */
     public static List<String> portNumber(long value) {
         return inRange(value, 1, 65_535);
     }
 
-    /** A number between two others, both included. */
+    /** Validates that a number is within an inclusive range. */
     public static List<String> inRange(long value, long low, long high) {
         return value >= low && value <= high
                 ? List.of()
                 : List.of("must be between " + low + " and " + high + ", inclusive");
     }
 
-    /** Digits and a percent sign. */
+    /** Validates a percentage: digits followed by a percent sign. */
     public static List<String> percent(String value) {
         boolean valid = value.length() > 1 && value.endsWith("%");
         for (int i = 0; i < value.length() - 1; i++) {
@@ -268,8 +273,8 @@ public final class Names {
     }
 
     /**
-     * The text of a {@code generateName} as the check of a full name should see it: what is appended later makes a
-     * trailing hyphen valid.
+     * Masks the trailing hyphen of a {@code generateName} prefix for validation, since the generated suffix makes it
+     * valid.
      */
     public static String maskTrailingHyphen(String prefix) {
         return prefix.length() > 1 && prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 2) + "a" : prefix;
@@ -302,7 +307,7 @@ public final class Names {
         return value.startsWith("..") ? List.of("must not start with '..'") : List.of();
     }
 
-    /** The number of bytes in UTF-8, which is what upstream's length limits count. */
+    /** Returns the length in UTF-8 bytes, which upstream's length limits count. */
     public static int utf8Length(String value) {
         int length = value.length();
         for (int i = 0; i < value.length(); i++) {

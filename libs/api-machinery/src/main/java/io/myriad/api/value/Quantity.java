@@ -8,17 +8,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exact amount with a unit suffix, as in {@code 100m}, {@code 1536Mi} or {@code 12e6}. Follows upstream's
- * {@code resource.Quantity}: the family of the suffix is remembered, amounts finer than a billionth are rounded up, and
- * the canonical text has no fraction and the largest suffix that loses nothing ({@code 1.5Gi} becomes {@code 1536Mi}). A
- * text that upstream recognises as canonical while reading is kept as it is, even where it has a sign or a trailing point.
+ * An exact amount with a unit suffix, such as {@code 100m}, {@code 1536Mi} or {@code 12e6}. It follows upstream's
+ * {@code resource.Quantity}: the format of the suffix is remembered, amounts finer than 1n are rounded up, and the
+ * canonical string has no fraction and the largest suffix that loses no precision ({@code 1.5Gi} becomes
+ * {@code 1536Mi}). A string that upstream's parser treats as canonical is kept unchanged, even with a plus sign or a
+ * trailing decimal point.
  *
- * <p>
- * Amounts that fit keep a {@code long} and a power of ten; others a {@link BigDecimal}. Immutable. Equality is equality
- * of the amount: {@code 1000m} equals {@code 1}.
+ * <p>Amounts are stored as a {@code long} and a power of ten if they fit, and otherwise as a {@link BigDecimal}.
+ * Immutable. Equality compares amounts: {@code 1000m} equals {@code 1}.
  */
 public final class Quantity implements Comparable<Quantity> {
-    /** The families of suffixes. */
+    /** The suffix formats. */
     public enum Format {
         /** {@code n u m k M G T P E}. */
         DECIMAL_SI,
@@ -28,13 +28,13 @@ public final class Quantity implements Comparable<Quantity> {
         DECIMAL_EXPONENT
     }
 
-    /** Longer texts are refused; upstream has no bound. */
+    /** Maximum length of a quantity string. Upstream has no limit. */
     private static final int MAX_LENGTH = 1024;
-    /** Larger exponents are refused; upstream takes any and then computes with them. */
+    /** Maximum exponent. Upstream has no limit, although huge exponents are expensive to compute with. */
     private static final int MAX_EXPONENT = 1000;
-    /** Digits that surely fit a {@code long}. */
+    /** Number of decimal digits that always fit a {@code long}. */
     private static final int LONG_DIGITS = 18;
-    /** Digits in front of Ki, Mi ... that surely fit a {@code long} once multiplied. */
+    /** Number of digits that always fit a {@code long} after multiplication, by binary suffix (none, Ki, Mi, ...). */
     private static final int[] BINARY_DIGITS = {18, 15, 12, 9, 6, 3, 0};
     private static final int NANO = -9;
     private static final String FORMAT_WRONG = "quantities must match the regular expression "
@@ -46,12 +46,11 @@ public final class Quantity implements Comparable<Quantity> {
     private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final BigInteger KIBI = BigInteger.valueOf(1024);
 
-    /** Nothing. */
     public static final Quantity ZERO = new Quantity(0, 0, null, Format.DECIMAL_SI, "0");
 
     /**
-     * A cluster has few different amounts, and each write of an object reads and renders its own several times. Read and
-     * written without locks: a lost one is parsed again.
+     * Cache of recently parsed quantities. A cluster uses few distinct ones, and each write parses and formats them
+     * several times. Accessed without locks: a lost entry is parsed again.
      */
     private static final @Nullable Parsed[] RECENT = new Parsed[1 << 8];
 
@@ -71,20 +70,20 @@ public final class Quantity implements Comparable<Quantity> {
         this.text = text;
     }
 
-    /** A whole amount. */
+    /** Returns a quantity of whole units. */
     public static Quantity of(long value, Format format) {
         return new Quantity(value, 0, null, format, null);
     }
 
-    /** A number of thousandths. */
+    /** Returns a quantity of milli-units. */
     public static Quantity ofMilli(long value, Format format) {
         return new Quantity(value, -3, null, format, null);
     }
 
     /**
-     * Reads a quantity.
+     * Parses a quantity.
      *
-     * @throws IllegalArgumentException in upstream's words when the text is none
+     * @throws IllegalArgumentException with upstream's message if the text is invalid
      */
     public static Quantity parse(String text) {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
@@ -100,9 +99,9 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * Whether reading this text and writing it again surely gives the same text; a quick look without false positives.
+     * A fast check whether a string is already canonical. It has false negatives but no false positives.
      *
-     * @param ascii the text's bytes
+     * @param ascii the bytes of the string
      */
     public static boolean isSurelyCanonical(byte[] ascii, int offset, int length) {
         int at = offset;
@@ -131,7 +130,7 @@ public final class Quantity implements Comparable<Quantity> {
                 && digits <= BINARY_DIGITS[power];
     }
 
-    /** The canonical text. */
+    /** Returns the canonical string. */
     public String canonical() {
         String known = text;
         if (known == null) {
@@ -141,24 +140,24 @@ public final class Quantity implements Comparable<Quantity> {
         return known;
     }
 
-    /** The family of suffixes that {@link #canonical} uses where it can. */
+    /** Returns the suffix format that {@link #canonical} prefers. */
     public Format format() {
         return format;
     }
 
-    /** -1, 0 or 1. */
+    /** Returns the sign: -1, 0 or 1. */
     public int signum() {
         return large != null ? large.signum() : Long.signum(unscaled);
     }
 
     public boolean isZero() { return signum() == 0; }
 
-    /** The amount, rounded away from zero to a whole number; wraps where a {@code long} is too small, as upstream. */
+    /** Returns the amount rounded away from zero to an integer. As in upstream, it wraps around on overflow. */
     public long value() {
         return scaled(0);
     }
 
-    /** The amount in thousandths, rounded away from zero. */
+    /** Returns the amount in milli-units, rounded away from zero. */
     public long milliValue() {
         return scaled(-3);
     }
@@ -193,7 +192,7 @@ public final class Quantity implements Comparable<Quantity> {
         return large != null ? large : BigDecimal.valueOf(unscaled, -exponent);
     }
 
-    /** The sum; its format is this one's, or the other's where this is zero. */
+    /** Returns the sum, in this quantity's format, or in the other's if this one is zero. */
     public Quantity plus(Quantity other) {
         Format kept = isZero() ? other.format : format;
         if (large == null && other.large == null && exponent == other.exponent) {
@@ -205,12 +204,11 @@ public final class Quantity implements Comparable<Quantity> {
         return ofAmount(amount().add(other.amount()), kept);
     }
 
-    /** The difference; its format is this one's, or the other's where this is zero. */
+    /** Returns the difference, in this quantity's format, or in the other's if this one is zero. */
     public Quantity minus(Quantity other) {
         return plus(other.negated());
     }
 
-    /** The same amount with the other sign. */
     public Quantity negated() {
         return large == null && unscaled != Long.MIN_VALUE
                 ? new Quantity(-unscaled, exponent, null, format, null)
@@ -291,7 +289,7 @@ public final class Quantity implements Comparable<Quantity> {
         return known ? number.toString() + BINARY_SUFFIXES.charAt(power - 1) + 'i' : number.toString();
     }
 
-    /** Takes a text apart into sign, digits before and behind the point, and suffix. */
+    /** Splits a string into sign, integer digits, fraction digits and suffix. */
     private static final class Scanner {
         private final String text;
         private boolean negative;
@@ -417,12 +415,15 @@ public final class Quantity implements Comparable<Quantity> {
                     return power;
                 }
             } catch (NumberFormatException notANumber) {
-                // falls through to the refusal
+                // Reported below.
             }
             throw new IllegalArgumentException(SUFFIX_WRONG);
         }
 
-        /** The quantity as a long and a power of ten, with the text where upstream keeps it; null when too large. */
+        /**
+         * Returns the quantity as a long and a power of ten, keeping the original string where upstream does; null if
+         * it does not fit.
+         */
         private @Nullable Quantity fitting() {
             boolean binary = format == Format.BINARY_SI;
             int room = binary

@@ -6,12 +6,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times as the API writes them: RFC 3339 in UTC, with whole seconds ({@code metav1.Time}) or with exactly six digits of
- * fraction ({@code metav1.MicroTime}). Reading follows Go's {@code time.Parse}: any offset, capital {@code T} and
- * {@code Z}, and for whole seconds any fraction, which is dropped.
+ * Parses and formats API timestamps: RFC 3339 in UTC, with whole seconds ({@code metav1.Time}) or with exactly six
+ * fractional digits ({@code metav1.MicroTime}). Parsing follows Go's {@code time.Parse}: it accepts any offset and
+ * requires a capital {@code T} and {@code Z}; a {@code metav1.Time} may have any fraction, which is dropped.
  */
 public final class Timestamps {
-    /** Seconds since 1970 of the first instant of year 1, which upstream takes for "no time". */
+    /** Epoch seconds of Go's zero time (the start of year 1), which upstream treats as "not set". */
     public static final long ZERO_SECONDS = -62_135_596_800L;
 
     private static final String SECOND_LAYOUT = "2006-01-02T15:04:05Z07:00";
@@ -23,12 +23,15 @@ public final class Timestamps {
     /** The longest {@code time.Duration} of Go, about 292 years. */
     private static final long DURATION_SECONDS_MAX = Long.MAX_VALUE / 1_000_000_000;
 
-    /** By the lowest bits of their seconds. Read and written without locks: a lost one is made again. */
+    /**
+     * Cache of recent instants, indexed by the low bits of their seconds. Accessed without locks: a lost entry is
+     * created again.
+     */
     private static final @Nullable Instant[] RECENT = new Instant[1 << 10];
 
     private Timestamps() {}
 
-    /** The time of whole seconds. Objects that were written at the same time share it, if they are read at about the same time. */
+    /** Returns the instant for epoch seconds. Recently used instants are shared, to save memory. */
     public static Instant ofSeconds(long epochSeconds) {
         int place = (int) epochSeconds & RECENT.length - 1;
         Instant time = RECENT[place];
@@ -40,64 +43,64 @@ public final class Timestamps {
     }
 
     /**
-     * Limits a number of seconds from an int64 field, such as a grace period or a deadline, so that it can be added to a
-     * time or converted to nanoseconds without overflow.
+     * Limits a number of seconds from an int64 field, such as a grace period or a deadline, so that it can be added to
+     * a time or converted to nanoseconds without overflow.
      */
     public static long boundedSeconds(long seconds) {
         return Math.clamp(seconds, -DURATION_SECONDS_MAX, DURATION_SECONDS_MAX);
     }
 
     /**
-     * Reads a time with or without fraction.
+     * Parses a timestamp with or without a fraction.
      *
-     * @throws DateTimeException in Go's words when the text is no RFC 3339 time
+     * @throws DateTimeException with Go's message if the text is not an RFC 3339 timestamp
      */
     public static Instant parse(String text) {
         return new Parser(text, false).parse();
     }
 
     /**
-     * Reads a time with exactly six digits of fraction.
+     * Parses a timestamp with exactly six fractional digits.
      *
-     * @throws DateTimeException in Go's words when the text is no such time
+     * @throws DateTimeException with Go's message if the text is invalid
      */
     public static Instant parseMicro(String text) {
         return new Parser(text, true).parse();
     }
 
-    /** The time with whole seconds, such as {@code 2026-11-23T22:19:00Z}. */
+    /** Formats a time with whole seconds, such as {@code 2026-11-23T22:19:00Z}. */
     public static String format(Instant time) {
         return formatSeconds(time.getEpochSecond());
     }
 
-    /** The time with six digits of fraction, such as {@code 2026-11-23T22:19:00.123456Z}. */
+    /** Formats a time with microseconds, such as {@code 2026-11-23T22:19:00.123456Z}. */
     public static String formatMicro(Instant time) {
         return formatMicro(time.getEpochSecond(), time.getNano());
     }
 
-    /** As {@link #format}, from seconds since 1970. */
+    /** Formats epoch seconds like {@link #format}. */
     public static String formatSeconds(long epochSeconds) {
         byte[] text = new byte[MAX_TEXT_BYTES];
         return ascii(text, writeSeconds(epochSeconds, text, 0));
     }
 
-    /** As {@link #formatMicro}, from seconds since 1970 and nanoseconds, of which whole microseconds count. */
+    /** Formats epoch seconds and nanoseconds, truncated to microseconds. */
     public static String formatMicro(long epochSeconds, int nanos) {
         byte[] text = new byte[MAX_TEXT_BYTES];
         return ascii(text, writeMicros(epochSeconds, nanos, text, 0));
     }
 
-    /** The most bytes that {@link #writeSeconds} and {@link #writeMicros} write. */
+    /** Maximum number of bytes that {@link #writeSeconds} and {@link #writeMicros} write. */
     public static final int MAX_TEXT_BYTES = 40;
 
-    /** Writes the time with whole seconds at {@code offset}; returns the offset behind it. */
+    /** Writes a time with whole seconds at {@code offset}; returns the offset after it. */
     public static int writeSeconds(long epochSeconds, byte[] into, int offset) {
         int at = writeLocal(epochSeconds, into, offset);
         into[at++] = 'Z';
         return at;
     }
 
-    /** Writes the time with six digits of fraction at {@code offset}; returns the offset behind it. */
+    /** Writes a time with microseconds at {@code offset}; returns the offset after it. */
     public static int writeMicros(long epochSeconds, int nanos, byte[] into, int offset) {
         long seconds = epochSeconds + Math.floorDiv(nanos, 1_000_000_000);
         int micros = Math.floorMod(nanos, 1_000_000_000) / 1000;
@@ -109,7 +112,10 @@ public final class Timestamps {
         return at;
     }
 
-    /** Days to a date after Howard Hinnant, "chrono-compatible low-level date algorithms": years begin in March. */
+    /**
+     * Writes date and time without a zone. The date conversion, with years that start in March, is from Howard
+     * Hinnant's "chrono-compatible low-level date algorithms".
+     */
     private static int writeLocal(long epochSeconds, byte[] into, int offset) {
         long days = Math.floorDiv(epochSeconds, SECONDS_PER_DAY) + DAYS_0000_TO_1970;
         int second = (int) Math.floorMod(epochSeconds, SECONDS_PER_DAY);
@@ -161,12 +167,12 @@ public final class Timestamps {
         }
     }
 
-    @SuppressWarnings("deprecation") // the bytes are ASCII, and this is the one constructor that does not look at them
+    @SuppressWarnings("deprecation") // the bytes are ASCII, and only this constructor skips decoding them
     private static String ascii(byte[] text, int length) {
         return new String(text, 0, 0, length);
     }
 
-    /** Goes through the text once, element by element of the layout, so that an error names the element. */
+    /** Parses the text in one pass, one layout element at a time, so that errors can name the element as Go's do. */
     private static final class Parser {
         private final String text;
         private final boolean micro;

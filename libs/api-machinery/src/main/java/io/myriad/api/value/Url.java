@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A URL as Go's {@code net/url} reads it, which is more lenient than RFC 3986 and {@link java.net.URI}: paths may have
- * braces, spaces and letters of any script, and names of hosts underscores.
+ * A URL parsed like Go's {@code net/url}, which is more lenient than RFC 3986 and {@link java.net.URI}: paths may
+ * contain braces, spaces and letters of any script, and hostnames may contain underscores.
  *
  * @param scheme in lower case, or empty
- * @param user what is before the host's {@code @}, or null
+ * @param user the user info before {@code @}, or null
  * @param host the host with its port, or empty
- * @param path as it was written
- * @param query as it was written
- * @param fragment as it was written
+ * @param path the raw path
+ * @param query the raw query
+ * @param fragment the raw fragment
  */
 public record Url(String scheme, @Nullable String user, String host, String path, String query, String fragment) {
     private static final Pattern SCHEME = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]*):");
@@ -27,7 +27,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
     private static final String PATH_MARKS = "!$&'()*+,;=:@[]-_.~/";
     private static final String HEX = "0123456789ABCDEF";
 
-    /** Reads an absolute or relative URL; null if it is none. */
+    /** Parses an absolute or relative URL; returns null if it is invalid. */
     public static @Nullable Url parse(String text) {
         int hash = text.indexOf('#');
         String fragment = hash < 0 ? "" : text.substring(hash + 1);
@@ -37,7 +37,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
                 : new Url(url.scheme, url.user, url.host, url.path, url.query, fragment);
     }
 
-    /** Reads the target of a request, an absolute URL or an absolute path without a fragment; null if it is none. */
+    /** Parses a request URI: an absolute URL or absolute path without a fragment. Returns null if it is invalid. */
     public static @Nullable Url parseTarget(String text) {
         return text.isEmpty() ? null : parse(text, true);
     }
@@ -85,7 +85,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
             int close = host.lastIndexOf(']');
             return close > 0 && isPort(host.substring(close + 1)) && isIpv6(host.substring(1, close));
         }
-        // Some databases have lists of hosts there.
+        // Other schemes may have several colons, because some database URLs list several hosts.
         boolean one = scheme.equals("http") || scheme.equals("https");
         int colon = one ? host.indexOf(':') : host.lastIndexOf(':');
         return (colon < 0 || isPort(host.substring(colon))) && isName(host);
@@ -111,7 +111,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
         }
     }
 
-    /** Escapes in a host's name may only stand for characters beyond ASCII. */
+    /** Whether a hostname is valid. Its percent escapes may encode only non-ASCII characters. */
     private static boolean isName(String host) {
         for (int i = 0; i < host.length(); i++) {
             char c = host.charAt(i);
@@ -141,7 +141,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
         return colon >= 0 && isPort(host.substring(colon)) ? host.substring(colon + 1) : "";
     }
 
-    /** The path with escapes for everything that needs them. */
+    /** Returns the path, percent-encoded where necessary. */
     public String escapedPath() {
         if (path.chars().allMatch(c -> isPlain(c) || c == '%')) {
             return path;

@@ -12,15 +12,15 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 
 /**
- * What a PersistentVolume offers to claims.
+ * The properties of a PersistentVolume that are matched against claims.
  *
  * @param className the name of its StorageClass, or empty
- * @param claimNamespace the namespace of the claim it is bound to or reserved for, or empty
- * @param claimName the name of that claim, or empty
- * @param claimUid the uid of that claim, empty while it is only reserved
+ * @param claimNamespace the namespace in its {@code claimRef}, or empty
+ * @param claimName the name in its {@code claimRef}, or empty
+ * @param claimUid the UID in its {@code claimRef}; empty while it is only pre-bound
  * @param phase its phase, such as {@code Available}
- * @param capacity its size
- * @param accessModes how it can be mounted
+ * @param capacity its storage capacity
+ * @param accessModes its access modes
  * @param volumeMode {@code Filesystem} or {@code Block}
  * @param attributesClass its VolumeAttributesClass, or empty
  * @param terminating whether it is being deleted
@@ -30,7 +30,7 @@ public record VolumeOffer(String name, String className, String claimNamespace, 
         String phase, Quantity capacity, Set<String> accessModes, String volumeMode, String attributesClass,
         boolean terminating,
         Map<String, String> labels) {
-    /** The best for a claim first: it offers the fewest ways to mount it, and is the smallest. */
+    /** Orders volumes by best match: fewest access modes first, then smallest capacity. */
     public static final Comparator<VolumeOffer> BEST_FIRST = Comparator
             .comparingInt((VolumeOffer volume) -> volume.accessModes().size()).thenComparing(VolumeOffer::capacity)
             .thenComparing(VolumeOffer::name);
@@ -52,11 +52,11 @@ public record VolumeOffer(String name, String className, String claimNamespace, 
                 metadata.has("deletionTimestamp"), Map.copyOf(labels));
     }
 
-    /** Whether it is bound to a claim, or reserved for one. */
+    /** Whether the volume is bound or pre-bound to a claim. */
     public boolean isClaimed() {
         return !claimName.isEmpty();
     }
 
-    /** Whether nobody has it. */
+    /** Whether the volume is unclaimed and in the phase Available. */
     public boolean isFree() { return !isClaimed() && phase.equals("Available"); }
 }

@@ -10,17 +10,17 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Quantity;
 
 /**
- * What a claim asks of a volume.
+ * The requirements of a PersistentVolumeClaim on a volume.
  *
- * @param namespace the namespace of the claim
- * @param name its name
- * @param uid its uid
+ * @param namespace the claim's namespace
+ * @param name the claim's name
+ * @param uid the claim's UID
  * @param className the name of its StorageClass, or empty
- * @param size the least size
- * @param accessModes how it is to be mounted
+ * @param size the requested storage
+ * @param accessModes the required access modes
  * @param volumeMode {@code Filesystem} or {@code Block}
  * @param attributesClass its VolumeAttributesClass, or empty
- * @param selector the labels of the volume
+ * @param selector the selector for the volume's labels
  */
 public record VolumeWish(String namespace, String name, String uid, String className, Quantity size,
         Set<String> accessModes,
@@ -38,13 +38,13 @@ public record VolumeWish(String namespace, String name, String uid, String class
                 spec.has("selector") ? LabelSelector.of(spec.path("selector")) : LabelSelector.everything());
     }
 
-    /** Whether the volume is bound to the claim, or reserved for it. */
+    /** Whether the volume is bound or pre-bound to this claim. */
     public boolean owns(VolumeOffer volume) {
         return volume.isClaimed() && name.equals(volume.claimName()) && namespace.equals(volume.claimNamespace())
                 && (volume.claimUid().isEmpty() || volume.claimUid().equals(uid));
     }
 
-    /** Whether the claim can have the volume: one that is reserved for it, or a free one of its class. */
+    /** Whether this claim can bind to the volume: one that is pre-bound to it, or an available one of its class. */
     public boolean accepts(VolumeOffer volume) {
         boolean eligible = owns(volume)
                 || volume.isFree() && volume.className().equals(className) && selector.matches(volume.labels());
@@ -53,7 +53,7 @@ public record VolumeWish(String namespace, String name, String uid, String class
                 && volume.accessModes().containsAll(accessModes);
     }
 
-    /** Why a volume that the claim names is none for it, or empty. */
+    /** Returns the reason why the volume named by this claim does not satisfy it; empty if it does. */
     public String refusal(VolumeOffer volume) {
         if (volume.terminating()) {
             return "the volume is marked for deletion \"" + volume.name() + "\"";

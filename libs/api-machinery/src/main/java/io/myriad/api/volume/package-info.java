@@ -1,4 +1,6 @@
-/** Which PersistentVolume suits which claim: the controller that binds them and the scheduler have to agree. */
+/**
+ * Matches PersistentVolumes to claims. Shared by the PersistentVolume controller and the scheduler, which must agree.
+ */
 @NullMarked
 package io.myriad.api.volume;
 

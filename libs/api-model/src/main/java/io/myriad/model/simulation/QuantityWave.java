@@ -7,19 +7,19 @@ import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 
 /**
- * A quantity that may rise and fall: {@code 250m} always is the same, {@code 100m..500m/10m} rises evenly from the first
- * quantity to the second and falls back, once in ten minutes. Waves of the same period are in step.
+ * A constant quantity, such as {@code 250m}, or a triangle wave: {@code 100m..500m/10m} rises linearly from the first
+ * quantity to the second and falls back, once in ten minutes. Waves with the same period are in phase.
  *
- * @param low the quantity at the beginning of each period
- * @param high the quantity in its middle
+ * @param low the quantity at the start of each period
+ * @param high the quantity in the middle of each period
  */
 public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
     private static final String TO = "..";
 
     /**
-     * Reads a quantity or a wave.
+     * Parses a constant quantity or a wave.
      *
-     * @throws IllegalArgumentException when the text is neither
+     * @throws IllegalArgumentException if the text is neither
      */
     public static QuantityWave parse(String text) {
         int to = text.indexOf(TO);
@@ -36,7 +36,7 @@ public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
                 Quantity.parse(text.substring(to + TO.length(), slash)), millis);
     }
 
-    /** The quantity at a time. */
+    /** Returns the quantity at a point in time. */
     public Quantity at(Instant time) {
         if (low.equals(high)) {
             return low;
@@ -49,18 +49,18 @@ public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
         return Quantity.ofMilli(between(low.milliValue(), high.milliValue(), part), high.format());
     }
 
-    /** The sum over the seconds between two times, as of a meter that counts. */
+    /** Returns the integral between two times, in the quantity's unit times seconds. */
     public double sum(Instant from, Instant to) {
         return (sumUntil(to) - sumUntil(from)) / 1e6;
     }
 
-    /** Thousandths times milliseconds since the epoch. */
+    /** Returns the integral since the epoch, in milli-units times milliseconds. */
     private double sumUntil(Instant time) {
         double first = low.milliValue();
         double rise = high.milliValue() - first;
         long millis = time.toEpochMilli();
         double passed = Math.floorMod(millis, periodMillis);
-        double left = Math.min(passed, periodMillis - passed); // to the nearer end, the halves are symmetrical
+        double left = Math.min(passed, periodMillis - passed); // distance to the nearer end of the period; the two halves are symmetrical
         double part = first * left + rise * left * left / periodMillis;
         double whole = (first + rise / 2) * periodMillis;
         return Math.floorDiv(millis, periodMillis) * whole + (passed == left ? part : whole - part);

@@ -10,8 +10,8 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 
 /**
- * What the containers of a simulated pod use of a resource, as there are none to measure: what the pod's annotation says, or
- * half of what they request.
+ * The resource usage of a simulated pod, which has no containers to measure: the value of the pod's annotation, or else
+ * half of its requests.
  */
 public enum SimulatedUsage {
     CPU("cpu", "myriad.io/cpu", Quantity.parse("1m")), MEMORY("memory", "myriad.io/memory", Quantity.parse("10Mi"));
@@ -29,13 +29,13 @@ public enum SimulatedUsage {
         this.unrequested = unrequested;
     }
 
-    /** One of so many equal parts of a quantity. */
+    /** One of {@code parts} equal shares of a usage. */
     public record Share(QuantityWave whole, int parts) {
         private static Share of(Quantity whole, int parts) {
             return new Share(new QuantityWave(whole, whole, 1), parts);
         }
 
-        /** What is used at a time. */
+        /** Returns the usage at a point in time. */
         public Quantity at(Instant time) {
             Quantity now = whole.at(time);
             return now.format() == Quantity.Format.BINARY_SI
@@ -43,20 +43,20 @@ public enum SimulatedUsage {
                     : Quantity.ofMilli(now.milliValue() / parts, now.format());
         }
 
-        /** What has been used between two times, in the quantity's unit times seconds. */
+        /** Returns the cumulative usage between two times, in the quantity's unit times seconds. */
         public double sum(Instant from, Instant to) {
             return whole.sum(from, to) / parts;
         }
     }
 
-    /** The resource's name. */
+    /** Returns the resource name, such as {@code cpu}. */
     public String resource() {
         return resource;
     }
 
     /**
-     * What each container uses, in the order of the pod's spec. An annotation's value is shared by all, unless another names
-     * a single container.
+     * Returns the usage of each container, in the order of the pod's spec. An annotated usage is split evenly, unless
+     * {@link #CONTAINER} names a single container.
      */
     public List<Share> ofContainers(JsonNode pod) {
         JsonNode containers = pod.path("spec").path("containers");
@@ -75,7 +75,7 @@ public enum SimulatedUsage {
         return usage;
     }
 
-    /** What a node uses at a time: itself a little, and its pods that run. */
+    /** Returns the usage of a node at a point in time: a small base load plus that of its running pods. */
     public Quantity ofNode(List<? extends JsonNode> pods, Instant time) {
         Quantity sum = unrequested;
         for (JsonNode pod : pods) {
@@ -86,7 +86,7 @@ public enum SimulatedUsage {
         return sum;
     }
 
-    /** Whether a pod uses anything. */
+    /** Whether a pod is running and therefore uses resources. */
     public static boolean isRunning(JsonNode pod) {
         return pod.path("status").path("phase").asString("").equals("Running");
     }
