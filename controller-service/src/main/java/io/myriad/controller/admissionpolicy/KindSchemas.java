@@ -18,12 +18,12 @@ final class KindSchemas {
 
     private final JsonNode schemas;
 
-    /** @param document as the API server serves it at {@code /openapi/v3} */
+    /** @param document an OpenAPI document from {@code /openapi/v3} */
     KindSchemas(JsonNode document) {
         this.schemas = document.path("components").path("schemas");
     }
 
-    /** The schema of a kind's objects, without references; null if the document has none. */
+    /** Returns the schema of a kind with all references resolved, or null if the document has none. */
     @Nullable
     Structural find(GroupVersionKind kind) {
         for (JsonNode schema : schemas) {
@@ -38,7 +38,7 @@ final class KindSchemas {
         return null;
     }
 
-    /** @param above the schemas around this one; what refers to one of them again becomes an object without fields */
+    /** @param above the enclosing schemas; a recursive reference to one of them resolves to an object without fields */
     private ObjectNode resolve(JsonNode schema, Set<String> above) {
         String reference = reference(schema);
         if (!reference.isEmpty()) {
@@ -67,7 +67,10 @@ final class KindSchemas {
         return resolved;
     }
 
-    /** The name of the schema that stands for this one, also if it has a default of its own; or empty. */
+    /**
+     * Returns the name of the referenced schema, whether given directly or inside {@code allOf}; empty if there is
+     * none.
+     */
     private static String reference(JsonNode schema) {
         String direct = schema.path("$ref").asString("");
         if (!direct.isEmpty()) {

@@ -12,9 +12,9 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 
-/** The kinds that a policy names: those that wildcards stand for are not checked. */
+/** Resolves the kinds that a policy matches by name. Kinds matched by wildcards are not type-checked. */
 final class MatchedKinds {
-    /** How many are checked for each rule. */
+    /** Maximum number of kinds that are type-checked per rule. */
     private static final int KINDS_MAX = 10;
     private static final Comparator<GroupVersionKind> ORDER = Comparator.comparing(GroupVersionKind::group)
             .thenComparing(GroupVersionKind::version).thenComparing(GroupVersionKind::kind);
@@ -22,9 +22,9 @@ final class MatchedKinds {
     private MatchedKinds() {}
 
     /**
-     * The kinds in the policy's resource rules, in order.
+     * Returns the sorted kinds in the policy's resource rules.
      *
-     * @param kindOf the kind of a resource's objects, or null
+     * @param kindOf maps a resource to its kind, or to null if it is unknown
      */
     static List<GroupVersionKind> of(JsonNode policy,
             Function<GroupVersionResource, @Nullable GroupVersionKind> kindOf) {

@@ -31,8 +31,8 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
 /**
- * Warns in the status of a ValidatingAdmissionPolicy of expressions that do not fit the types of the objects that the policy
- * is about. Policies work whatever it finds.
+ * Type-checks the expressions of a ValidatingAdmissionPolicy against the matched kinds, and writes warnings to its
+ * status. The result does not affect enforcement.
  */
 public final class PolicyStatusController implements LoopController {
     private static final String MANAGER = "validatingadmissionpolicy-status";
@@ -45,7 +45,7 @@ public final class PolicyStatusController implements LoopController {
     public PolicyStatusController(int workers, Discovery discovery, ControllerContext context) {
         this.context = context;
         this.discovery = discovery;
-        // Only those that have to be checked are kept.
+        // Only policies that still need checking are cached.
         this.policies = context.informers().own(InformerSpec.<ObjectNode>of(Resources.VALIDATING_ADMISSION_POLICIES,
                 object -> isChecked(object.tree()) ? null : object.copy()));
         this.loop = ControlLoop.over(policies, context, workers, this::reconcile);
@@ -131,7 +131,7 @@ public final class PolicyStatusController implements LoopController {
         return checks;
     }
 
-    /** Looks again, once for each check, for a resource that was not served before. */
+    /** Resolves a resource's kind. An unknown resource refreshes discovery, at most once per check. */
     private @Nullable GroupVersionKind kindOf(GroupVersionResource resource, long now) {
         GroupVersionKind known = discovery.known().kindOf(resource);
         return known != null ? known : discovery.since(now).kindOf(resource);

@@ -21,7 +21,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
-/** Signs the ConfigMap {@code cluster-info} with all bootstrap tokens that may do so. */
+/** Signs the {@code cluster-info} ConfigMap with every bootstrap token that allows signing. */
 public final class BootstrapSigner implements LoopController {
     private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");
     private static final ApiPath PATH = ApiPath.of(Resources.CONFIG_MAPS).in(INFO.namespace()).named(INFO.name());

@@ -17,12 +17,12 @@ import io.myriad.control.informer.InformerSpec;
 import io.myriad.controller.model.ClusterInformers;
 
 /**
- * A token with which nodes join, from a Secret.
+ * A bootstrap token for joining nodes, read from a Secret.
  *
- * @param uid the uid of the Secret
- * @param id the public part
- * @param secret the other part; empty unless the token may sign
- * @param end when it expires; null if never
+ * @param uid the UID of the Secret
+ * @param id the public token ID
+ * @param secret the token secret; empty unless the token allows signing
+ * @param end the expiration time, or null if it never expires
  */
 record BootstrapToken(String uid, String id, String secret, @Nullable Instant end) {
     private static final InformerSpec<BootstrapToken> INFORMER = InformerSpec
@@ -47,7 +47,7 @@ record BootstrapToken(String uid, String id, String secret, @Nullable Instant en
                 signs ? text(data, "token-secret") : "", end(text(data, "expiration")));
     }
 
-    /** What is no time has passed. */
+    /** Parses the expiration. A token with an invalid one counts as expired. */
     private static @Nullable Instant end(String expiration) {
         try {
             return expiration.isEmpty() ? null : OffsetDateTime.parse(expiration).toInstant();
@@ -68,7 +68,7 @@ record BootstrapToken(String uid, String id, String secret, @Nullable Instant en
         return !secret.isEmpty() && !expired(now);
     }
 
-    /** The secret never reaches a log. */
+    /** Omits the secret, so that it is never logged. */
     @Override
     public String toString() {
         return "BootstrapToken[" + id + "]";

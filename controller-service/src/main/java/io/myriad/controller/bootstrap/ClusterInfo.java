@@ -10,8 +10,8 @@ import javax.crypto.spec.SecretKeySpec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The data of the ConfigMap {@code cluster-info}: a kubeconfig, and a signature of it for each token, by which a node that
- * knows the token recognizes its cluster.
+ * The data of the {@code cluster-info} ConfigMap: a kubeconfig and one signature per bootstrap token, with which a
+ * joining node verifies the cluster.
  */
 final class ClusterInfo {
     private static final String KUBECONFIG = "kubeconfig";
@@ -20,9 +20,9 @@ final class ClusterInfo {
     private ClusterInfo() {}
 
     /**
-     * Returns the data with the signatures of these tokens, and of no others. Without a kubeconfig there is nothing to sign.
+     * Returns the data with signatures for exactly these tokens. Data without a kubeconfig is returned unchanged.
      *
-     * @param tokens the secrets by the ids
+     * @param tokens token secrets by token ID
      */
     static Map<String, String> signed(Map<String, String> data, Map<String, String> tokens) {
         String kubeconfig = data.get(KUBECONFIG);
@@ -35,7 +35,7 @@ final class ClusterInfo {
         return signed;
     }
 
-    /** A JSON web signature without its content: RFC 7515, appendix F. */
+    /** Computes a detached JSON Web Signature (RFC 7515, appendix F). */
     private static String signature(String content, String id, String secret) {
         String header = base64("{\"alg\":\"HS256\",\"kid\":\"" + id + "\"}");
         try {

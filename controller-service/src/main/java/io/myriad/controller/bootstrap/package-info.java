@@ -1,4 +1,4 @@
-/** What new nodes need to join a cluster as kubeadm lets them: signed cluster information, and tokens that expire. */
+/** The bootstrap signer and the token cleaner, which let nodes join with kubeadm's bootstrap tokens. */
 @NullMarked
 package io.myriad.controller.bootstrap;
 

@@ -15,11 +15,11 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
-/** Deletes PodCertificateRequests after a quarter of an hour: kubelets have long fetched their certificate by then. */
+/** Deletes PodCertificateRequests after 15 minutes, by which time kubelets have fetched their certificates. */
 public final class PodCertificateRequestCleanerController implements LoopController {
     private static final Duration KEPT = Duration.ofMinutes(15);
 
-    /** What is kept of a request. */
+    /** The cached fields of a PodCertificateRequest. */
     private record Request(String uid, Instant created) {}
 
     private final ControllerContext context;

@@ -6,9 +6,9 @@ import java.util.TreeSet;
 
 import io.myriad.certificates.CertificateRequest;
 
-/** The signers that every cluster has. Each signs only what it is for. */
+/** The built-in signers. Each validates that a request matches its purpose. */
 enum Signer {
-    /** For kubelets as servers. */
+    /** Signs kubelet serving certificates. */
     KUBELET_SERVING("kubernetes.io/kubelet-serving", "kubelet-serving") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
@@ -28,7 +28,7 @@ enum Signer {
             return !wrong.isEmpty() || request.commonName().startsWith(NODE) ? wrong : NOT_A_NODE;
         }
     },
-    /** For kubelets as clients of the API server. */
+    /** Signs kubelet client certificates for the API server. */
     KUBELET_CLIENT("kubernetes.io/kube-apiserver-client-kubelet", "kubelet-client") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
@@ -50,7 +50,7 @@ enum Signer {
             return request.commonName().startsWith(NODE) ? usageProblem(usages, "client auth") : NOT_A_NODE;
         }
     },
-    /** For all clients of the API server. */
+    /** Signs client certificates for the API server. */
     API_CLIENT("kubernetes.io/kube-apiserver-client", "kube-apiserver-client") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
@@ -64,7 +64,7 @@ enum Signer {
                     : "missing required usage for client certificate: client auth";
         }
     },
-    /** For anything, without a promise that anybody trusts it. Only the beta API could request it. */
+    /** Signs any request, with no guarantee of trust. Only the v1beta1 API could request it. */
     LEGACY_UNKNOWN("kubernetes.io/legacy-unknown", "legacy-unknown") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
@@ -87,20 +87,20 @@ enum Signer {
         this.flag = flag;
     }
 
-    /** Its {@code spec.signerName}. */
+    /** Returns its {@code spec.signerName}. */
     String signerName() {
         return signerName;
     }
 
-    /** The middle of its flags' names. */
+    /** Returns the signer's part of the {@code --cluster-signing-*} flag names. */
     String flag() {
         return flag;
     }
 
-    /** Why it does not sign a request; empty if it does. */
+    /** Returns why the signer rejects a request, or empty if the request is valid. */
     abstract String problem(CertificateRequest request, Set<String> usages);
 
-    /** Keys other than RSA cannot encipher keys, so that this usage may be missing. */
+    /** Validates the usages. Key encipherment is optional, because only RSA keys support it. */
     private static String usageProblem(Set<String> usages, String purpose) {
         Set<String> all = new TreeSet<>(Set.of(SIGNATURE, ENCIPHERMENT, purpose));
         return usages.equals(all) || usages.equals(Set.of(SIGNATURE, purpose))

@@ -11,10 +11,10 @@ import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
- * With which authorities CertificateSigningRequests are signed.
+ * The options for signing CertificateSigningRequests.
  *
- * @param authorities the authority of each signer; without one it signs nothing
- * @param duration how long certificates are valid at most
+ * @param authorities the CA of each signer; a signer without one is disabled
+ * @param duration the maximum validity of issued certificates
  */
 public record SigningOptions(Map<Signer, Authority> authorities, Duration duration) {
     private static final String PREFIX = "--cluster-signing-";

@@ -20,12 +20,11 @@ import io.myriad.controller.model.ClusterInformers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * What is kept of a CertificateSigningRequest.
+ * The cached fields of a CertificateSigningRequest.
  *
- * @param uid its uid
- * @param signer who is to sign it
- * @param state what it waits for
- * @param end when it is to be deleted; null if never
+ * @param signer its {@code spec.signerName}
+ * @param state its processing state
+ * @param end when the cleaner deletes it, or null for never
  */
 record SigningRequest(String uid, String signer, State state, @Nullable Instant end) {
     private static final InformerSpec<SigningRequest> INFORMER = InformerSpec.of(Resources.SIGNING_REQUESTS,
@@ -33,13 +32,13 @@ record SigningRequest(String uid, String signer, State state, @Nullable Instant 
     private static final Duration DECIDED = Duration.ofHours(1);
     private static final Duration PENDING = Duration.ofHours(24);
 
-    /** What a request waits for. */
+    /** The processing state of a request. */
     enum State {
-        /** Somebody has to approve or deny it. */
+        /** Waiting to be approved or denied. */
         PENDING,
-        /** The signer has to issue the certificate. */
+        /** Waiting for the signer to issue the certificate. */
         APPROVED,
-        /** Nothing. */
+        /** Issued, denied or failed. */
         DONE
     }
 
@@ -76,7 +75,10 @@ record SigningRequest(String uid, String signer, State state, @Nullable Instant 
         return over ? State.DONE : approved ? State.APPROVED : State.PENDING;
     }
 
-    /** An hour after the decision, a day after the last step of a request that waits, and when the certificate ends. */
+    /**
+     * Returns when to delete a request: an hour after it is issued, denied or failed, a day after its last update if it
+     * is still waiting, or when its certificate expires.
+     */
     private static @Nullable Instant end(JsonNode created, JsonNode status) {
         if (status.path("conditions").isEmpty()) {
             return after(created, PENDING);
@@ -109,11 +111,11 @@ record SigningRequest(String uid, String signer, State state, @Nullable Instant 
         try {
             return PemKeys.parseCertificates(decode(certificate)).getFirst().getNotAfter().toInstant();
         } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
-            return null; // other signers may issue what this cannot read
+            return null; // other signers may issue certificates that cannot be parsed here
         }
     }
 
-    /** The text behind base64, in which the API has PEM. */
+    /** Decodes a base64 field that holds PEM. */
     static String decode(String base64) {
         return new String(Base64.getDecoder().decode(base64), ISO_8859_1);
     }

@@ -21,7 +21,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
-/** Approves the client certificates of kubelets, if the requester has the right to automatic approval. */
+/** Approves kubelet client certificate requests if the requester is authorized for automatic approval. */
 public final class SigningRequestApprovingController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(SigningRequestApprovingController.class);
     private static final ApiPath REVIEWS = ApiPath
@@ -52,11 +52,11 @@ public final class SigningRequestApprovingController implements LoopController {
         }
         boolean[] refused = new boolean[1];
         ApiErrors.ignoreNotFound(() -> refused[0] = !approve(key.name()));
-        // The requester may get the right later.
+        // The requester may be granted the permission later.
         return refused[0] ? Reconciler.RETRY : Reconciler.DONE;
     }
 
-    /** Returns false if nobody has allowed it. */
+    /** Returns false if the SubjectAccessReview denies the approval. */
     private boolean approve(String name) {
         ObjectNode object = context.client().get(SigningRequest.path(name));
         JsonNode spec = object.path("spec");

@@ -30,12 +30,12 @@ import io.myriad.controller.loop.LoopController;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-/** Issues the certificates of approved requests to the built-in signers. */
+/** Issues certificates for approved requests to the built-in signers. */
 public final class SigningRequestSigningController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(SigningRequestSigningController.class);
     private static final int WORKERS = 5;
 
-    /** A signer with its authority. */
+    /** A signer and its CA. */
     private record Issuer(Signer signer, SigningOptions.Authority authority) {}
 
     private final ControllerContext context;
@@ -44,7 +44,7 @@ public final class SigningRequestSigningController implements LoopController {
     private final Informer<SigningRequest> requests;
     private final ControlLoop<ObjectKey> loop;
 
-    /** @throws IOException if an authority cannot be used; the message names the file */
+    /** @throws IOException if a CA cannot be loaded; the message names the file */
     public SigningRequestSigningController(SigningOptions options, ControllerContext context) throws IOException {
         this.context = context;
         this.longest = options.duration();
@@ -89,7 +89,7 @@ public final class SigningRequestSigningController implements LoopController {
         return unable[0] ? Reconciler.RETRY : Reconciler.DONE;
     }
 
-    /** Puts the certificate into the request's status, or why there is none. */
+    /** Writes the issued certificate, or a Failed condition, to the request's status. */
     private void answer(Issuer issuer, ObjectNode object) throws IOException, GeneralSecurityException {
         JsonNode spec = object.path("spec");
         CertificateRequest request = CertificateRequest
@@ -105,7 +105,7 @@ public final class SigningRequestSigningController implements LoopController {
                     .put("lastUpdateTime", Timestamps.format(now));
             return;
         }
-        // Read for each request, so that a renewed authority is used at once.
+        // Read for each request, so that a rotated CA takes effect immediately.
         CertificateSigner authority = read(issuer.authority);
         if (!now.isBefore(authority.expires())) {
             throw new GeneralSecurityException("the signer has expired: NotAfter=" + authority.expires());

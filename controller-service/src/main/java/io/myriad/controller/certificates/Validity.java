@@ -3,17 +3,17 @@ package io.myriad.controller.certificates;
 import java.time.Duration;
 import java.time.Instant;
 
-/** When a certificate begins and ends. */
+/** The validity period of a certificate. */
 record Validity(Instant start, Instant end) {
-    /** For clients whose clock is behind. */
+    /** Tolerates clients whose clocks are behind. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
     private static final Duration SHORTEST = Duration.ofMinutes(10);
-    /** Shorter certificates are not shortened by the time before they were requested. */
+    /** Certificates shorter than this do not have the backdating deducted from their duration. */
     private static final Duration SHORT = Duration.ofHours(8);
 
     /**
-     * @param requestedSeconds how long the certificate is to be valid; 0 if the request leaves it open
-     * @param longest what the signer allows
+     * @param requestedSeconds the request's {@code expirationSeconds}, or 0 if unset
+     * @param longest the signer's maximum duration
      */
     static Validity of(Instant now, long requestedSeconds, Duration longest, Instant authorityEnd) {
         Duration duration = longest;

@@ -23,7 +23,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
 
-/** Keeps the rules of ClusterRoles that have an aggregation rule. */
+/** Maintains the rules of ClusterRoles that have an aggregation rule. */
 public final class ClusterRoleAggregationController implements LoopController {
     private static final int WORKERS = 5;
 
@@ -35,7 +35,7 @@ public final class ClusterRoleAggregationController implements LoopController {
         this.context = context;
         this.roles = context.informers().clusterRoles();
         this.loop = ControlLoop.over(roles, context, WORKERS, this::reconcile);
-        // Which roles select which is not indexed: there are dozens, and they hardly ever change.
+        // Any change requeues all roles: there are only dozens, and they rarely change.
         roles.addHandler(InformerHandler.ofKey(changed -> roles.keys().forEach(loop::enqueue)));
     }
 
@@ -65,7 +65,7 @@ public final class ClusterRoleAggregationController implements LoopController {
         return Reconciler.DONE;
     }
 
-    /** The rules of all roles that one of the selectors matches, by selector and name, each rule once. */
+    /** Returns the deduplicated rules of all roles that match a selector, ordered by selector and then by role name. */
     static ArrayNode rules(ObjectNode role, Collection<CachedObject> all) {
         ArrayNode rules = JsonNodeFactory.instance.arrayNode();
         List<CachedObject> byName = new ArrayList<>(all);

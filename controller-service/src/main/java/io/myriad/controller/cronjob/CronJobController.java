@@ -16,7 +16,7 @@ import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.ClusterInformers;
 
-/** Creates Jobs when they are due, and deletes old ones. {@link CronJobSync} does the work on one CronJob. */
+/** Creates the Jobs of CronJobs on schedule and deletes old ones. {@link CronJobSync} syncs a single CronJob. */
 public final class CronJobController implements LoopController {
     private final Informer<CachedObject> cronJobs;
     private final Informer<CachedObject> jobs;
@@ -24,7 +24,7 @@ public final class CronJobController implements LoopController {
     private final CronJobWriter writer;
     private final ControlLoop<ObjectKey> loop;
 
-    /** @param workers how many CronJobs are worked on at a time */
+    /** @param workers the number of CronJobs synced concurrently */
     public CronJobController(int workers, ControllerContext context) {
         this.cronJobs = context.informers().cronJobs();
         this.jobs = context.informers().jobs();
@@ -45,7 +45,7 @@ public final class CronJobController implements LoopController {
             loop.enqueue(key);
         }
 
-        /** A new schedule is for the future: what it would have started before is not made up for. */
+        /** Requeues a changed CronJob. A new schedule applies from now on; its past run times are not caught up. */
         @Override
         public void updated(ObjectKey key, CachedObject before, CachedObject now) {
             if (before.meta().generation() != now.meta().generation()) {

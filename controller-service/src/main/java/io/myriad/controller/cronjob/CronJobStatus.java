@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 
-/** The status of a CronJob while it is worked on. */
+/** The mutable status of a CronJob during a sync. */
 record CronJobStatus(ObjectNode tree) {
     private static final String ACTIVE = "active";
     private static final String LAST_RUN = "lastScheduleTime";
@@ -22,7 +22,7 @@ record CronJobStatus(ObjectNode tree) {
                 : ((ObjectNode) cronJob).objectNode());
     }
 
-    /** The Jobs that run. */
+    /** Returns the references to the active Jobs. */
     List<JsonNode> active() {
         return tree.path(ACTIVE).valueStream().toList();
     }

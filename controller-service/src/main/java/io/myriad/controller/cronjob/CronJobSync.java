@@ -24,7 +24,7 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.pods.Ownership;
 
-/** One round of work on a CronJob: removes old Jobs, notes what has become of others, and creates the one that is due. */
+/** One sync of a CronJob: deletes old Jobs, updates the status from the others, and creates the Job that is due. */
 final class CronJobSync {
     private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
     private static final DateTimeFormatter EVENT_TIME = DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z",
@@ -48,7 +48,7 @@ final class CronJobSync {
         this.now = writer.now();
     }
 
-    /** Returns when to come back, as a {@link Reconciler} does. */
+    /** Returns the requeue delay, as a {@link Reconciler} does. */
     long run() {
         removeOld("Complete", "successfulJobsHistoryLimit");
         removeOld("Failed", "failedJobsHistoryLimit");
@@ -122,7 +122,7 @@ final class CronJobSync {
         }
     }
 
-    /** The cache may lack the status that another replica has written. */
+    /** Whether the live CronJob lists the Job as active. The cache may lack a status that another replica wrote. */
     private boolean knownToServer(OwnedJob job) {
         ObjectNode fresh = writer.fresh(cronJob);
         return fresh != null && CronJobStatus.of(fresh).isActive(job.uid());
@@ -202,7 +202,7 @@ final class CronJobSync {
         return true;
     }
 
-    /** The name depends on the time, so that a run is not started twice. */
+    /** Returns the Job's name. It is derived from the scheduled time, so that a run cannot start twice. */
     private String name(Instant scheduled) {
         return cronJob.meta().name() + "-" + scheduled.getEpochSecond() / 60;
     }
@@ -240,7 +240,10 @@ final class CronJobSync {
         status.ended(uid);
     }
 
-    /** The Job of that name if it is this CronJob's: the controller died before it wrote it down. */
+    /**
+     * Returns the existing Job for this time if the CronJob owns it but does not list it, as after a crash before the
+     * status update; otherwise null.
+     */
     private @Nullable ObjectNode startedBefore(Instant scheduled) {
         ObjectNode job = writer.get(cronJob, name(scheduled));
         boolean own = job != null && job.path("metadata").path("ownerReferences").valueStream()

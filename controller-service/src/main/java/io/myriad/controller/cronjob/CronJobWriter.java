@@ -22,7 +22,7 @@ import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.CachedObject;
 
-/** Reads and writes for work on CronJobs. */
+/** The API requests and events of the CronJob controller. */
 final class CronJobWriter {
     private static final Duration[] SKEW_BOUNDS = IntStream.range(0, 10).mapToObj(i -> Duration.ofSeconds(1L << i))
             .toArray(Duration[]::new);
@@ -45,7 +45,7 @@ final class CronJobWriter {
         return context.clock().instant();
     }
 
-    /** Milliseconds until the CronJob runs next; 0 to find out what is wrong with its schedule. */
+    /** Returns the milliseconds until the CronJob's next run; 0 for an invalid schedule, so that a sync reports it. */
     long untilNext(CachedObject cronJob, JsonNode tree) {
         try {
             return CronJobSync.timetable(cronJob, tree).waitMillis(now());
@@ -58,20 +58,20 @@ final class CronJobWriter {
         return ApiPath.of(Resources.JOBS).in(cronJob.meta().namespace()).named(name);
     }
 
-    /** The Job as the server has it, or null. */
+    /** Reads a Job from the API server. Returns null if it does not exist. */
     @Nullable
     ObjectNode get(CachedObject cronJob, String job) {
         return context.client().find(job(cronJob, job));
     }
 
-    /** The CronJob as the server has it, or null. */
+    /** Reads the CronJob from the API server. Returns null if it does not exist. */
     @Nullable
     ObjectNode fresh(CachedObject cronJob) {
         return context.client().find(
                 ApiPath.of(Resources.CRON_JOBS).in(cronJob.meta().namespace()).named(cronJob.meta().name()));
     }
 
-    /** Creates a Job; returns null when there is one of that name. */
+    /** Creates a Job. Returns null if it already exists. */
     @Nullable
     ObjectNode create(CachedObject cronJob, ObjectNode job, Instant scheduled) {
         try {
@@ -88,7 +88,7 @@ final class CronJobWriter {
         }
     }
 
-    /** Deletes a Job, and its pods after it. */
+    /** Deletes a Job with background propagation. */
     void delete(CachedObject cronJob, String job) {
         context.client().delete(job(cronJob, job), DeleteOptions.DEFAULT.withPropagation("Background"));
     }

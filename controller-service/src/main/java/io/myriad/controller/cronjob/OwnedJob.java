@@ -11,12 +11,12 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Conditions;
 
 /**
- * A Job of a CronJob.
+ * A Job owned by a CronJob.
  *
- * @param ended Complete or Failed, or empty while it goes on
+ * @param ended Complete or Failed, or empty if the Job has not finished
  */
 record OwnedJob(String name, String uid, String ended, @Nullable Instant start, @Nullable Instant completion) {
-    /** The oldest first, and those that never started last. */
+    /** Orders by start time, with Jobs that never started last. */
     static final Comparator<OwnedJob> BY_START = Comparator
             .comparing((OwnedJob job) -> job.start == null ? Instant.MAX : job.start).thenComparing(OwnedJob::name);
 

@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.CronSchedule;
 
 /**
- * When a CronJob runs. Of runs that were missed only the last one is made up for. Pure.
+ * Computes the run times of a CronJob. Of several missed runs, only the most recent is started. Has no side effects.
  *
- * @param last when it last ran, or its creation
- * @param deadline how late a run may start, or null
+ * @param last the last schedule time, or else the creation time
+ * @param deadline the starting deadline, or null
  */
 record Timetable(CronSchedule schedule, Instant last, @Nullable Duration deadline) {
     private static final int MISSED_MANY = 100;
-    /** Clocks differ a little: better a moment late than twice. */
+    /** Added to the requeue delay to tolerate clock skew. */
     private static final Duration MARGIN = Duration.ofMillis(100);
 
     /**
-     * The runs since a time.
+     * The scheduled times since a given time.
      *
-     * @param latest the last one, null when there is none
-     * @param missed about how many there were
+     * @param latest the most recent one, or null if there is none
+     * @param missed their approximate number
      */
     record Due(@Nullable Instant latest, long missed) {
         private static final Due NONE = new Due(null, 0);
@@ -33,16 +33,19 @@ record Timetable(CronSchedule schedule, Instant last, @Nullable Duration deadlin
     }
 
     /**
-     * The run that is due now.
+     * Returns the run that is due now.
      *
-     * @throws IllegalArgumentException when the schedule has no times
+     * @throws IllegalArgumentException if the schedule never fires
      */
     Due due(Instant now) {
         Instant earliest = deadline == null ? last : now.minus(deadline);
         return since(earliest.isAfter(last) ? earliest : last, now);
     }
 
-    /** Estimates first, since a controller that was away for years must not go through each minute of them. */
+    /**
+     * Finds the most recent scheduled time. Estimates it first, to avoid iterating over every missed run after a long
+     * outage.
+     */
     private Due since(Instant earliest, Instant now) {
         Instant first = schedule.next(earliest);
         if (first != null && now.isBefore(first)) {
@@ -66,14 +69,14 @@ record Timetable(CronSchedule schedule, Instant last, @Nullable Duration deadlin
         return new Due(latest, missed);
     }
 
-    /** Milliseconds until the next run. */
+    /** Returns the milliseconds until the next run. */
     long waitMillis(Instant now) {
         Instant from = now;
         try {
             Due due = since(last, now);
             from = due.latest() != null ? due.latest() : due.missed() == 0 ? last : now;
         } catch (IllegalArgumentException e) {
-            // it has no times now, but may have in some years
+            // the schedule has no run times now, but may have some in later years
         }
         Instant next = schedule.next(from);
         return next == null

@@ -11,13 +11,13 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.pods.PodWriter;
 
 /**
- * Makes the pods of a DaemonSet. Each is bound to its node by affinity, so that the scheduler places it, and tolerates what
- * ails nodes. Pure.
+ * Builds the pods of a DaemonSet. Each is pinned to its node by node affinity, so that the scheduler binds it, and
+ * tolerates the node condition taints. Has no side effects.
  */
 final class DaemonPods {
     /** The label with the hash of a pod's revision. */
     static final String HASH = "controller-revision-hash";
-    /** The label with the generation of the template, from the first versions of this API. */
+    /** The legacy label with the template generation. */
     static final String GENERATION = "pod-template-generation";
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -34,7 +34,7 @@ final class DaemonPods {
 
     private DaemonPods() {}
 
-    /** A pod of the DaemonSet for no node yet. */
+    /** Returns a pod of the DaemonSet that is not yet pinned to a node. */
     static ObjectNode template(ObjectReference owner, DaemonSetView set, String hash) {
         ObjectNode pod = PodWriter.fromTemplate(owner, set.template().deepCopy());
         ObjectNode labels = pod.withObject("metadata").withObject("labels");
@@ -46,7 +46,7 @@ final class DaemonPods {
         return pod;
     }
 
-    /** The spec of the template, with what its pods tolerate. */
+    /** Returns the template's spec with the default daemon tolerations added. */
     static ObjectNode spec(JsonNode template) {
         ObjectNode spec = template.deepCopy().asObject();
         ArrayNode tolerations = spec.withArray("tolerations");
@@ -57,7 +57,7 @@ final class DaemonPods {
         return spec;
     }
 
-    /** Adds a toleration, in place of one that differs only in for how long. */
+    /** Adds a toleration, replacing one that differs only in {@code tolerationSeconds}. */
     private static void tolerate(ArrayNode tolerations, Tolerated wanted) {
         ObjectNode toleration = tolerations.objectNode().put("key", wanted.key).put("operator", "Exists").put("effect",
                 wanted.effect);
@@ -72,7 +72,7 @@ final class DaemonPods {
         tolerations.add(toleration);
     }
 
-    /** The same pod for one node. Shares all that does not differ, as there may be a pod for each of ten thousand nodes. */
+    /** Returns the pod pinned to a node. It is a shallow copy, since there may be one for each of 10,000 nodes. */
     static ObjectNode on(ObjectNode template, String node) {
         JsonNode spec = template.path("spec");
         ObjectNode affinity = shallow(spec.path("affinity"));

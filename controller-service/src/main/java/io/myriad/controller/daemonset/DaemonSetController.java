@@ -42,10 +42,10 @@ import io.myriad.controller.pods.OwnerWaker;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
-/** Brings the pods of DaemonSets to their nodes, and updates their status. */
+/** Reconciles DaemonSets: creates and deletes their pods on nodes, and updates their status. */
 public final class DaemonSetController implements LoopController {
     private static final String KIND = "DaemonSet";
-    /** Pods created or deleted in one go at most. */
+    /** Maximum number of pods created or deleted in one sync. */
     private static final int BURST_MAX = 500;
 
     private final ControllerContext context;
@@ -60,13 +60,11 @@ public final class DaemonSetController implements LoopController {
     private final DeletedPods deleted;
     private final CountDelays countDelays = new CountDelays();
     private final FailureBackoff failures = new FailureBackoff();
-    /** Where the pods of each DaemonSet run, as of its last reconciliation. */
+    /** The node constraints of each DaemonSet, as of its last sync. */
     private final Map<ObjectKey, Placement> placements = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many are worked on at a time
-     */
+    /** @param workers the number of objects synced concurrently */
     public DaemonSetController(int workers, ControllerContext context) {
         this.context = context;
         this.sets = context.informers().daemonSets();
@@ -93,7 +91,7 @@ public final class DaemonSetController implements LoopController {
         loop.enqueueAfter(key, countDelays.millis(key));
     }
 
-    /** Wakes the DaemonSets for which a node's change makes a difference. */
+    /** Enqueues the DaemonSets whose placement is affected by a node change. */
     private final class NodeHandler implements InformerHandler<Node> {
         @Override
         public void added(ObjectKey key, Node now, boolean initial) {
@@ -136,7 +134,7 @@ public final class DaemonSetController implements LoopController {
             return Reconciler.DONE;
         }
         if (object.meta().terminating()) {
-            return Reconciler.DONE; // its revisions may be gone, without which pods cannot be judged
+            return Reconciler.DONE; // its revisions may be gone, and outdated pods cannot be identified without them
         }
         if (!writes.seen(key)) {
             return Reconciler.RETRY;
@@ -163,7 +161,7 @@ public final class DaemonSetController implements LoopController {
         FailureBackoff.ForSet backoff = failures.of(key, object.meta().uid(), object.meta().generation(), now);
         @Nullable
         RuntimeException failure = null;
-        boolean acts = deleted.among(key, owned).isEmpty(); // otherwise the pods are not as they look
+        boolean acts = deleted.among(key, owned).isEmpty(); // wait until the cache has observed our deletions
         if (acts) {
             failure = carryOut(key, object.reference(), situation, DaemonSetPlan.of(situation, backoff::admits));
         }
@@ -184,7 +182,7 @@ public final class DaemonSetController implements LoopController {
         return revision.object().meta().labels().getOrDefault(DaemonPods.HASH, revision.name());
     }
 
-    /** Does what is planned, and returns the first failure: pods that cannot be created keep none from being deleted. */
+    /** Executes the plan and returns the first error. Failed creations do not prevent deletions. */
     private @Nullable RuntimeException carryOut(ObjectKey key, ObjectReference owner,
             DaemonSetPlan.Situation situation, DaemonSetPlan plan) {
         for (Pod pod : plan.ended()) {
@@ -213,7 +211,10 @@ public final class DaemonSetController implements LoopController {
         return failure;
     }
 
-    /** Several revisions of one template, as users can make them, would make pods of the same template look outdated. */
+    /**
+     * Merges duplicate revisions of the current template, which users can create. They would make up-to-date pods look
+     * outdated.
+     */
     private void mergeDuplicates(ObjectKey key, Revisions revisions, List<Pod> owned) {
         Revision kept = revisions.newest();
         ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -17,24 +17,24 @@ import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 
 /**
- * What is to be done for a DaemonSet: first pods are brought to where they are missing and taken from where they are too
- * many; when there is nothing of that kind, outdated ones are replaced. Pure.
+ * The next pod changes for a DaemonSet. Missing pods are created and surplus ones deleted first; only when none are
+ * left does the rolling update proceed. Has no side effects.
  *
- * @param create the nodes that get a pod
- * @param delete pods to delete
- * @param ended those among them whose containers have ended, which are reported
+ * @param create the nodes that need a pod
+ * @param delete the pods to delete
+ * @param ended the failed or succeeded pods among them, for which events are recorded
  */
 record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
-    /** Pods that came first count; pods that have a node before those that have none. */
+    /** Orders pods by which to keep: scheduled before unscheduled, then oldest first. */
     static final Comparator<Pod> OLDEST_FIRST = Comparator.<Pod, Boolean>comparing(pod -> pod.nodeName().isEmpty())
             .thenComparing(pod -> pod.meta().created()).thenComparing(pod -> pod.meta().name());
 
     /**
-     * A DaemonSet and its pods.
+     * The input of planning: a DaemonSet, the nodes and its pods.
      *
      * @param hash the hash of its template
      * @param nodes all nodes
-     * @param pods its pods by the node they are on or for
+     * @param pods its pods by target node
      */
     record Situation(DaemonSetView set, Placement placement, String hash, Collection<Node> nodes,
             Map<String, List<Pod>> pods, Instant now) {
@@ -43,7 +43,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         }
     }
 
-    /** Pods by the node they are on or for. Those that have ended and are being deleted are nobody's business. */
+    /** Groups pods by target node, ignoring finished pods that are being deleted. */
     static Map<String, List<Pod>> byNode(Collection<Pod> pods) {
         Map<String, List<Pod>> byNode = HashMap.newHashMap(pods.size());
         for (Pod pod : pods) {
@@ -57,7 +57,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
     /**
      * Plans the next step.
      *
-     * @param mayReplaceFailed whether the failed pod on a node may be replaced now
+     * @param mayReplaceFailed whether the backoff allows replacing the failed pod on a node now
      */
     static DaemonSetPlan of(Situation situation, Predicate<String> mayReplaceFailed) {
         DaemonSetPlan plan = new DaemonSetPlan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -66,7 +66,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
             names.add(node.meta().name());
             plan.place(situation, node, mayReplaceFailed);
         }
-        // Pods without a node are nobody else's to delete when the node they are for is gone.
+        // Delete unscheduled pods whose target node is gone, since pod GC handles only scheduled ones.
         situation.pods.forEach((node, pods) -> {
             if (!names.contains(node)) {
                 pods.stream().filter(pod -> pod.nodeName().isEmpty() && !pod.meta().terminating())
@@ -79,7 +79,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         return plan;
     }
 
-    // ---- where pods are missing or too many
+    // ---- missing and surplus pods
 
     private void place(Situation situation, Node node, Predicate<String> mayReplaceFailed) {
         String name = node.meta().name();
@@ -92,7 +92,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         }
         boolean kept = situation.placement.keeps(node);
         if (kept && pods.size() == 1 && pods.getFirst().active()) {
-            return; // as nearly always
+            return; // the common case
         }
         List<Pod> staying = pods.stream().filter(pod -> !pod.meta().terminating()).toList();
         if (!kept) {
@@ -120,7 +120,10 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         }
     }
 
-    /** While one pod replaces another, the old one stays until the new one is available, or until it is not ready itself. */
+    /**
+     * Keeps at most one old and one new pod during a surge. The old one is deleted once the new one is available, or if
+     * it is not ready itself.
+     */
     private void keepTwo(Situation situation, List<Pod> running) {
         Pod fresh = null;
         Pod old = null;
@@ -141,7 +144,9 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
 
     // ---- outdated pods
 
-    /** The pods of a node that are not being deleted: one of the newest template, one of another, or neither. */
+    /**
+     * A node's non-terminating pods: at most one up-to-date and one outdated. {@code crowded} is set if there are more.
+     */
     private record Pair(@Nullable Pod fresh, @Nullable Pod old, boolean crowded) {
         static Pair of(Situation situation, List<Pod> pods) {
             Pod fresh = null;
@@ -184,7 +189,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         }
     }
 
-    /** Deletes outdated pods, as many as may be unavailable; the next step creates others. */
+    /** Deletes outdated pods within {@code maxUnavailable}. The next sync creates their replacements. */
     private void replace(Situation situation, Map<String, List<Pod>> pods, int maxUnavailable) {
         int unavailable = 0;
         List<Pod> candidates = new ArrayList<>();
@@ -204,7 +209,10 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         delete.addAll(candidates.subList(0, Math.clamp(maxUnavailable - unavailable, 0, candidates.size())));
     }
 
-    /** Creates second pods beside outdated ones, as many as allowed; these go when the second one is available. */
+    /**
+     * Creates new pods next to outdated ones within {@code maxSurge}. An outdated pod is deleted once its replacement
+     * is available.
+     */
     private void surge(Situation situation, Map<String, Node> nodes, Map<String, List<Pod>> pods, int wanted) {
         int surging = 0;
         int available = 0;
@@ -239,7 +247,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
                 }
             }
         }
-        // Pods leave nodes that they should not be on only when as many as wanted are available elsewhere.
+        // Misscheduled pods are deleted only while the desired number stays available.
         delete.addAll(unwanted.subList(0, Math.clamp(available - wanted, 0, unwanted.size())));
         int room = situation.set.maxSurge(wanted) - surging;
         create.addAll(candidates.subList(0, Math.clamp(room, 0, candidates.size())));

@@ -10,15 +10,15 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 
-/** Counts the nodes of a DaemonSet, by the oldest pod on each. Pure. */
+/** Computes the node counts in a DaemonSet's status from the oldest pod on each node. */
 final class DaemonSetStatus {
     private DaemonSetStatus() {}
 
     /**
-     * Puts the status that fits what there is into the tree of a DaemonSet.
+     * Writes the current counts into the DaemonSet's status.
      *
-     * @param acted whether the DaemonSet has been acted on as it is now, and not only looked at
-     * @return whether the status has changed
+     * @param acted whether this sync acted on the current generation, so that it counts as observed
+     * @return whether the status changed
      */
     static boolean update(ObjectNode tree, DaemonSetPlan.Situation situation, boolean acted) {
         int desired = 0;

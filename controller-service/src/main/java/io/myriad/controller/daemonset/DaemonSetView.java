@@ -7,14 +7,14 @@ import io.myriad.controller.model.IntOrPercent;
 import io.myriad.controller.model.Pod;
 
 /**
- * What the controller needs to know of a DaemonSet.
+ * The fields of a DaemonSet that the controller uses.
  *
  * @param template its pod template
- * @param templateGeneration the generation of the template as an annotation has it, or empty
- * @param rolling whether the controller replaces outdated pods, rather than the user by deleting them
- * @param limits how many nodes an update may concern at a time
- * @param minReadySeconds how long a pod has to be ready to count as available
- * @param historyLimit old revisions that are kept
+ * @param templateGeneration the value of the template generation annotation, or empty
+ * @param rolling whether the update strategy is RollingUpdate rather than OnDelete
+ * @param limits the {@code rollingUpdate} parameters
+ * @param minReadySeconds how long a pod must be ready to count as available
+ * @param historyLimit the number of old revisions to retain
  */
 record DaemonSetView(JsonNode template, String templateGeneration, boolean rolling, JsonNode limits,
         int minReadySeconds, int historyLimit) {
@@ -27,7 +27,7 @@ record DaemonSetView(JsonNode template, String templateGeneration, boolean rolli
                 spec.path("minReadySeconds").asInt(0), spec.path("revisionHistoryLimit").asInt(10));
     }
 
-    /** Nodes that may have a second pod while the first is being replaced. */
+    /** Returns the number of nodes that may run a new pod next to the old one during an update. */
     int maxSurge(int nodes) {
         return rolling ? IntOrPercent.scaled(limits.path("maxSurge"), nodes, true) : 0;
     }
@@ -36,13 +36,13 @@ record DaemonSetView(JsonNode template, String templateGeneration, boolean rolli
         return maxSurge(1) > 0;
     }
 
-    /** Nodes that may be without an available pod for the sake of an update. */
+    /** Returns the number of nodes that may lack an available pod during an update. */
     int maxUnavailable(int nodes) {
         int unavailable = IntOrPercent.scaled(limits.path("maxUnavailable"), nodes, true);
         return unavailable == 0 && maxSurge(nodes) == 0 ? 1 : unavailable;
     }
 
-    /** Whether a pod has the template with this hash. */
+    /** Whether a pod was created from the template with this hash. */
     boolean isUpdated(Pod pod, String hash) {
         return hash.equals(pod.meta().labels().get(DaemonPods.HASH)) || !templateGeneration.isEmpty()
                 && templateGeneration.equals(pod.meta().labels().get(DaemonPods.GENERATION));

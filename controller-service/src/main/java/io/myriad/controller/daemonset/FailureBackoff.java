@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * Delays the replacement of pods that fail again and again on the same node: a second after the first, then twice as long
- * each time. Begins anew when the DaemonSet is changed. Thread-safe; one worker per DaemonSet.
+ * Exponential backoff, starting at one second, for replacing daemon pods that fail repeatedly on the same node. It
+ * resets when the DaemonSet's generation changes. Thread-safe, provided that one worker at a time handles a DaemonSet.
  */
 final class FailureBackoff {
     private static final Duration FIRST = Duration.ofSeconds(1);
@@ -21,7 +21,7 @@ final class FailureBackoff {
 
     private final Map<ObjectKey, Delays> delays = new ConcurrentHashMap<>();
 
-    /** The delays of one DaemonSet in this generation. */
+    /** Returns the backoff state for a DaemonSet's current generation. */
     ForSet of(ObjectKey key, String uid, long generation, Instant now) {
         Delays known = delays.compute(key, (any, old) -> old != null && old.uid.equals(uid)
                 && old.generation == generation ? old : new Delays(uid, generation, new ConcurrentHashMap<>()));
@@ -29,12 +29,12 @@ final class FailureBackoff {
         return new ForSet(known.byNode, now);
     }
 
-    /** The DaemonSet is gone. */
+    /** Drops the state of a deleted DaemonSet. */
     void forget(ObjectKey key) {
         delays.remove(key);
     }
 
-    /** The delays of one DaemonSet at one time. */
+    /** The backoff state of one DaemonSet during one sync. */
     static final class ForSet {
         private final Map<String, Delay> byNode;
         private final Instant now;
@@ -45,7 +45,7 @@ final class FailureBackoff {
             this.now = now;
         }
 
-        /** Whether the failed pod on the node may be replaced now; if so, the next one has to wait longer. */
+        /** Whether the failed pod on the node may be replaced now. If so, the node's backoff doubles. */
         boolean admits(String node) {
             Delay delay = byNode.get(node);
             if (delay != null && now.isBefore(delay.since.plus(delay.length))) {
@@ -58,7 +58,7 @@ final class FailureBackoff {
             return true;
         }
 
-        /** Milliseconds until a pod that was not admitted will be; 0 when there is none. */
+        /** Returns the milliseconds until the earliest backoff that blocked a replacement expires, or 0 if none did. */
         long nextMillis() {
             return nextMillis;
         }

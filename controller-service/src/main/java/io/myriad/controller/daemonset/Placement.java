@@ -12,25 +12,25 @@ import io.myriad.controller.model.Taint;
 import io.myriad.controller.model.Toleration;
 
 /**
- * Which nodes run a DaemonSet's pods. Pure.
+ * Decides which nodes should run a DaemonSet's pods.
  *
- * @param nodeName the only node, or empty
- * @param nodes the nodes that its template selects
- * @param tolerations those of its pods
+ * @param nodeName the template's {@code nodeName}, or empty
+ * @param nodes the template's node selector and required node affinity
+ * @param tolerations the pods' tolerations
  */
 record Placement(String nodeName, NodeRequirement nodes, List<Toleration> tolerations) {
-    /** For a pod's spec as {@link DaemonPods} makes it of the template. */
+    /** Reads the constraints from a pod spec built by {@link DaemonPods}. */
     static Placement of(JsonNode spec) {
         return new Placement(spec.path("nodeName").asString(""), NodeRequirement.of(spec),
                 PodReader.tolerations(ObjectView.of(spec)));
     }
 
-    /** Whether a pod is to be started on the node. */
+    /** Whether a daemon pod should be scheduled onto the node. */
     boolean wants(Node node) {
         return selects(node) && tolerates(node, false);
     }
 
-    /** Whether a pod that is there may stay: a taint that only keeps new pods away does not drive it out. */
+    /** Whether an existing daemon pod should continue running on the node. NoSchedule taints do not evict it. */
     boolean keeps(Node node) {
         return selects(node) && tolerates(node, true);
     }

@@ -1,4 +1,4 @@
-/** Runs a pod of each DaemonSet on every node that fits. */
+/** The DaemonSet controller: runs a pod of each DaemonSet on every eligible node. */
 @NullMarked
 package io.myriad.controller.daemonset;
 

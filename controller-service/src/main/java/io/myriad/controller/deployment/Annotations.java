@@ -5,17 +5,20 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-/** The annotations with which a Deployment marks its ReplicaSets; names and rules are upstream's, kubectl reads them. */
+/**
+ * The annotations that a Deployment sets on its ReplicaSets. Names and semantics match upstream, since kubectl reads
+ * them.
+ */
 final class Annotations {
     static final String REVISION = "deployment.kubernetes.io/revision";
     static final String REVISION_HISTORY = "deployment.kubernetes.io/revision-history";
     static final String DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas";
     static final String MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
-    /** Asks for a rollback to a revision, 0 for the one before; from the first versions of this API. */
+    /** Legacy annotation that requests a rollback to a revision; 0 means the previous one. */
     static final String ROLLBACK_TO = "deprecated.deployment.rollback.to";
     private static final int HISTORY_CHARS_MAX = 2000;
 
-    /** A ReplicaSet has its own of these; all others are copied from the Deployment. */
+    /** Annotations that are not copied from a Deployment to its ReplicaSets. */
     private static final Set<String> OWN = Set.of("kubectl.kubernetes.io/last-applied-configuration", REVISION,
             REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS, ROLLBACK_TO);
 
@@ -31,7 +34,7 @@ final class Annotations {
         String old = replicaSet.get(REVISION);
         long oldRevision = number(old);
         if (old != null && !old.isEmpty() && oldRevision == 0 && !old.equals("0")) {
-            return; // not ours to repair
+            return; // leave a malformed revision unchanged
         }
         if (oldRevision < newRevision) {
             replicaSet.put(REVISION, Long.toString(newRevision));
@@ -41,7 +44,10 @@ final class Annotations {
         }
     }
 
-    /** A revision that is rolled back to keeps its former numbers, the oldest dropped when there are too many. */
+    /**
+     * Appends a previous revision number to the revision history annotation, dropping the oldest entries if it gets too
+     * long.
+     */
     private static void remember(Map<String, String> replicaSet, String old) {
         String history = replicaSet.getOrDefault(REVISION_HISTORY, "");
         String longer = history.isEmpty() ? old : history + "," + old;
@@ -51,7 +57,7 @@ final class Annotations {
         replicaSet.put(REVISION_HISTORY, longer);
     }
 
-    /** Whether a ReplicaSet has this annotation of its own rather than from its Deployment. */
+    /** Whether an annotation is exempt from being copied from the Deployment to its ReplicaSets. */
     static boolean isOwn(String name) {
         return OWN.contains(name);
     }
@@ -61,7 +67,7 @@ final class Annotations {
         replicaSet.put(MAX_REPLICAS, Integer.toString(max));
     }
 
-    /** A number that is not negative; 0 where there is none. */
+    /** Parses a non-negative number. Returns 0 if it is missing or invalid. */
     static long number(@Nullable String text) {
         if (text == null || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return 0;

@@ -50,9 +50,7 @@ public final class DeploymentController implements LoopController {
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many Deployments are worked on at a time
-     */
+    /** @param workers the number of Deployments synced concurrently */
     public DeploymentController(int workers, ControllerContext context) {
         this.context = context;
         this.deployments = context.informers().deployments();
@@ -70,7 +68,7 @@ public final class DeploymentController implements LoopController {
         return loop;
     }
 
-    /** Wakes the Deployments that a ReplicaSet's change concerns. */
+    /** Enqueues the Deployments affected by a ReplicaSet change. */
     private final class ReplicaSetHandler implements InformerHandler<CachedObject> {
         @Override
         public void added(ObjectKey key, CachedObject now, boolean initial) {
@@ -110,7 +108,10 @@ public final class DeploymentController implements LoopController {
         }
     }
 
-    /** A Recreate Deployment waits for the last old pod to be gone or ended, which its ReplicaSet does not show. */
+    /**
+     * Enqueues a Recreate Deployment when an old pod is deleted or finishes, which the ReplicaSet's status does not
+     * show.
+     */
     private final class PodHandler implements InformerHandler<Pod> {
         @Override
         public void updated(ObjectKey key, Pod before, Pod now) {
@@ -182,7 +183,7 @@ public final class DeploymentController implements LoopController {
         return decision.requeueMillis();
     }
 
-    /** Validation refuses such an object, but the API may hold one from before. */
+    /** Handles an empty selector. Validation rejects it, but older stored objects may have one. */
     private long selectsAll(ObjectKey key, CachedObject deployment, ObjectNode tree) {
         recorder.record(Event.warning(deployment.reference(), "SelectingAll",
                 "This deployment is selecting all pods. A non-empty selector is required."));
@@ -194,7 +195,7 @@ public final class DeploymentController implements LoopController {
         return Reconciler.DONE;
     }
 
-    /** The ReplicaSets that belong to the Deployment, after adopting and releasing. */
+    /** Adopts and releases ReplicaSets, and returns those that the Deployment then owns. */
     private List<CachedObject> claim(ObjectKey key, CachedObject deployment) {
         List<CachedObject> candidates = new ArrayList<>(
                 replicaSets.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, deployment.meta().uid()));
@@ -224,7 +225,7 @@ public final class DeploymentController implements LoopController {
         return fresh.path("uid").asString("").equals(deployment.meta().uid()) && !fresh.has("deletionTimestamp");
     }
 
-    /** Returns whether the ReplicaSet is still there and has the owners wanted. */
+    /** Patches a ReplicaSet's owner references. Returns whether it still exists and the patch was applied. */
     private boolean patchOwners(ObjectKey key, CachedObject replicaSet, ObjectNode metadata) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata);
@@ -269,7 +270,9 @@ public final class DeploymentController implements LoopController {
         }
     }
 
-    /** Creates the ReplicaSet of the current template. False when its name was taken: to be tried again. */
+    /**
+     * Creates the ReplicaSet for the current template. Returns false if it was not created, as when its name is taken.
+     */
     private boolean create(ObjectKey key, CachedObject deployment, ObjectNode tree, Rollout.Decision decision,
             Rollout.Change creation, Instant now) {
         ObjectNode status = decision.status();
@@ -287,7 +290,7 @@ public final class DeploymentController implements LoopController {
                 return false;
             }
             if (ApiErrors.isNamespaceTerminating(e)) {
-                return false; // nothing can be created here any more, and nobody needs to be told
+                return false; // the namespace is terminating, so no event is needed
             }
             String message = "Failed to create new replica set \"" + name + "\": " + e.getMessage();
             recorder.record(Event.warning(deployment.reference(), "ReplicaSetCreateError", message));
@@ -307,7 +310,9 @@ public final class DeploymentController implements LoopController {
         return true;
     }
 
-    /** Either it is the ReplicaSet we want and the informer will show it soon, or another template has the same hash. */
+    /**
+     * Handles AlreadyExists: either the cache has not seen the desired ReplicaSet yet, or there is a hash collision.
+     */
     private void nameTaken(ObjectKey key, CachedObject deployment, ObjectNode tree, String name) {
         ObjectNode there = context.client().get(path(new ObjectKey(key.namespace(), name), false));
         for (JsonNode owner : there.path("metadata").path("ownerReferences")) {

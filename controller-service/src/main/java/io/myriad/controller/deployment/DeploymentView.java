@@ -9,22 +9,16 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.model.IntOrPercent;
 
 /**
- * What a rollout needs to know of its Deployment.
+ * The fields of a Deployment that a rollout uses.
  *
- * @param name its name
- * @param generation the generation of its spec
- * @param deleting whether it is being deleted
- * @param paused whether it is paused
+ * @param deleting whether it has a deletion timestamp
  * @param rolling whether the strategy is RollingUpdate rather than Recreate
- * @param replicas the replicas wanted
- * @param maxSurge pods above that
- * @param maxUnavailable pods below that
- * @param minReadySeconds as its spec has it
- * @param historyLimit old ReplicaSets kept, or null for all
- * @param progressDeadlineSeconds when a rollout without progress counts as failed, or null for never
- * @param template its pod template
- * @param annotations its annotations
- * @param status its status as it is
+ * @param replicas the desired number of replicas
+ * @param maxSurge the number of pods allowed above {@code replicas}
+ * @param maxUnavailable the number of pods that may be unavailable
+ * @param historyLimit the number of old ReplicaSets to retain, or null for all
+ * @param progressDeadlineSeconds the time after which a rollout without progress has failed, or null for no deadline
+ * @param status its current status
  */
 record DeploymentView(String name, long generation, boolean deleting, boolean paused, boolean rolling, int replicas,
         int maxSurge, int maxUnavailable, int minReadySeconds, @Nullable Integer historyLimit,
@@ -43,7 +37,7 @@ record DeploymentView(String name, long generation, boolean deleting, boolean pa
             surge = IntOrPercent.scaled(limits.path("maxSurge"), replicas, true);
             unavailable = IntOrPercent.scaled(limits.path("maxUnavailable"), replicas, false);
             if (surge == 0 && unavailable == 0) {
-                unavailable = 1; // rounding must not stop a rollout
+                unavailable = 1; // rounding down must not block the rollout
             }
         }
         return new DeploymentView(metadata.path("name").asString(""), metadata.path("generation").asLong(0),
@@ -54,12 +48,12 @@ record DeploymentView(String name, long generation, boolean deleting, boolean pa
                 tree.path("status") instanceof ObjectNode status ? status : tree.objectNode());
     }
 
-    /** The largest number means no limit. */
+    /** Returns a limit, or null if it is unset or the maximum integer, which means no limit. */
     private static @Nullable Integer limited(JsonNode value) {
         return value.isNumber() && value.asInt() != Integer.MAX_VALUE ? value.asInt() : null;
     }
 
-    /** Whether this status says that all is rolled out. */
+    /** Whether the given status shows a complete rollout. */
     boolean complete(JsonNode someStatus) {
         return someStatus.path("updatedReplicas").asInt(0) == replicas
                 && someStatus.path("replicas").asInt(0) == replicas

@@ -13,26 +13,18 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Conditions;
 
 /**
- * What a rollout needs to know of a ReplicaSet.
+ * The fields of a ReplicaSet that a rollout uses.
  *
- * @param name its name
- * @param uid its uid
- * @param created when it was created
- * @param deleting whether it is being deleted
- * @param replicas the replicas it is to have
- * @param minReadySeconds as its spec has it
- * @param annotations its annotations
- * @param template its pod template
- * @param generation the generation of its spec
- * @param status its status
+ * @param deleting whether it has a deletion timestamp
+ * @param replicas its desired number of replicas
  */
 record ReplicaSetView(String name, String uid, Instant created, boolean deleting, int replicas, int minReadySeconds,
         Map<String, String> annotations, JsonNode template, long generation, Status status) {
     /**
-     * Its status.
+     * The status of a ReplicaSet.
      *
-     * @param terminating pods being deleted, or null when it has not said
-     * @param failure its condition ReplicaFailure, or null
+     * @param terminating the number of terminating pods, or null if not reported
+     * @param failure its ReplicaFailure condition, or null
      */
     record Status(int replicas, int ready, int available, @Nullable Integer terminating, long observedGeneration,
             @Nullable ObjectNode failure) {}
@@ -59,7 +51,7 @@ record ReplicaSetView(String name, String uid, Instant created, boolean deleting
         return texts;
     }
 
-    /** Its revision; 0 where it has none or a wrong one. */
+    /** Returns its revision, or 0 if the annotation is missing or invalid. */
     long revision() {
         return Annotations.number(annotations.get(Annotations.REVISION));
     }

@@ -9,19 +9,19 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
- * A rollback that an annotation asks for, as clients of the first API versions do ({@code kubectl rollout undo} changes the
- * template itself). The Deployment gets the template of the revision asked for, and that ReplicaSet's annotations; the
- * rollout then finds the old ReplicaSet again. The annotation goes in any case. Pure.
+ * A rollback requested by the legacy annotation ({@code kubectl rollout undo} changes the template directly instead).
+ * The Deployment gets the template and annotations of the requested revision's ReplicaSet, which the rollout then
+ * reuses. The rollback annotation is always removed. Has no side effects.
  *
- * @param deployment the Deployment to write
- * @param warning whether nothing was rolled back
+ * @param deployment the updated Deployment
+ * @param warning whether the rollback was not performed
  * @param reason the event's reason
  * @param message the event's message
  */
 record Rollback(ObjectNode deployment, boolean warning, String reason, String message) {
     private static final String NOT_FOUND = "DeploymentRollbackRevisionNotFound";
 
-    /** The rollback to be done, or null when none is asked for. */
+    /** Returns the requested rollback, or null if there is none. */
     static @Nullable Rollback of(ObjectNode tree, List<ReplicaSetView> replicaSets) {
         String asked = tree.path("metadata").path("annotations").path(Annotations.ROLLBACK_TO).asString("");
         long revision;
@@ -69,7 +69,7 @@ record Rollback(ObjectNode deployment, boolean warning, String reason, String me
                 "Rolled back deployment \"" + name + "\" to revision " + revision);
     }
 
-    /** The second highest revision, 0 when there is none. */
+    /** Returns the second highest revision, or 0 if there is none. */
     private static long revisionBefore(List<ReplicaSetView> replicaSets) {
         long highest = 0;
         long second = 0;

@@ -14,33 +14,33 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
- * Decides the next step of a Deployment: which ReplicaSet to create, which to grow, shrink or delete, and what the status
- * says. Pure; one object per decision.
+ * Decides the next step of a Deployment: which ReplicaSets to create, scale or delete, and the new status. Has no side
+ * effects; each instance makes one decision.
  *
- * <p>A rollout goes in small steps, each within the limits: at most {@code replicas + maxSurge} pods in all, at least
- * {@code replicas - maxUnavailable} available. Example with 10 replicas, surge 3, unavailable 2: new 0→3, old 10→8; as
- * three new ones become available old 8→5, new 3→6, and so on. After each step the ReplicaSets' events bring the
- * Deployment back. The rules are upstream's, so that a Deployment passes through the same states under either controller.
+ * <p>A rolling update proceeds in steps that keep at most {@code replicas + maxSurge} pods in total and at least
+ * {@code replicas - maxUnavailable} available. Example with 10 replicas, surge 3, unavailable 2: new 0→3, old 10→8;
+ * once three new pods are available, old 8→5, new 3→6, and so on. After each step, ReplicaSet events requeue the
+ * Deployment. The rules match upstream's, so a Deployment passes through the same states under either controller.
  */
 final class Rollout {
-    /** A ReplicaSet to create, or a change to one that is there. */
+    /** The desired state of a new or existing ReplicaSet. */
     record Change(@Nullable ReplicaSetView replicaSet, int replicas, int minReadySeconds,
             Map<String, String> annotations) {}
 
     /**
-     * The decision.
+     * The result of one rollout step.
      *
      * @param creation the ReplicaSet to create for the current template, or null
-     * @param changes what to change about ReplicaSets
-     * @param deletions ReplicaSets that history no longer needs
+     * @param changes the updates to existing ReplicaSets
+     * @param deletions old ReplicaSets beyond the revision history limit
      * @param status the status to write
      * @param revision the Deployment's revision annotation
-     * @param requeueMillis when to look again even if nothing happens; 0 for never
+     * @param requeueMillis the delay after which to sync again without an event, or 0 for none
      */
     record Decision(@Nullable Change creation, List<Change> changes, List<ReplicaSetView> deletions, ObjectNode status,
             @Nullable String revision, long requeueMillis) {}
 
-    /** A ReplicaSet as it shall be. */
+    /** The mutable desired state of a ReplicaSet. */
     private static final class Draft {
         final @Nullable ReplicaSetView known;
         final Map<String, String> annotations;
@@ -105,10 +105,10 @@ final class Rollout {
     }
 
     /**
-     * Decides.
+     * Computes the next step of a Deployment.
      *
-     * @param replicaSets the ReplicaSets it owns
-     * @param running uids of the ReplicaSets that have pods which have not ended; looked at for the Recreate strategy
+     * @param replicaSets the ReplicaSets that it owns
+     * @param running the UIDs of ReplicaSets with unfinished pods; used only by the Recreate strategy
      */
     static Decision decide(DeploymentView deployment, List<ReplicaSetView> replicaSets, Set<String> running,
             Instant now) {
@@ -173,9 +173,11 @@ final class Rollout {
         return drafts.stream().mapToInt(draft -> draft.replicas).sum();
     }
 
-    // ---- revisions ------------------------------------------------------------------------------------------
+    // ---- revisions
 
-    /** The ReplicaSet of the current template is always the newest revision, also when it is an old one come back. */
+    /**
+     * Gives the current template's ReplicaSet the highest revision, even if it is an old one that was rolled back to.
+     */
     private void adoptRevision() {
         Draft newest = current;
         if (newest == null) {
@@ -203,7 +205,7 @@ final class Rollout {
         return created;
     }
 
-    // ---- scaling --------------------------------------------------------------------------------------------
+    // ---- scaling
 
     /** Whether {@code spec.replicas} has changed since the ReplicaSets were last scaled. */
     private boolean replicasWereChanged() {
@@ -251,7 +253,10 @@ final class Rollout {
                 && Integer.toString(deployment.replicas()).equals(newest.annotations.get(Annotations.DESIRED_REPLICAS));
     }
 
-    /** In the middle of a rollout every ReplicaSet gets its share of the change, what is left over the largest. */
+    /**
+     * Proportional scaling: during a rollout, each ReplicaSet gets its share of the change, and the largest gets the
+     * remainder.
+     */
     private void scaleInProportion(List<Draft> active) {
         int allowed = deployment.replicas() > 0 ? deployment.replicas() + deployment.maxSurge() : 0;
         int toAdd = allowed - replicas(active);
@@ -286,7 +291,7 @@ final class Rollout {
         return (int) Math.round(size) - draft.replicas;
     }
 
-    // ---- strategies -----------------------------------------------------------------------------------------
+    // ---- strategies
 
     private void roll() {
         Draft newest = current == null ? create() : current;
@@ -300,7 +305,7 @@ final class Rollout {
         }
     }
 
-    /** How large the newest ReplicaSet may be now. */
+    /** Returns the number of replicas to which the new ReplicaSet may scale within {@code maxSurge}. */
     private int grown(Draft newest) {
         int total = replicas(all());
         int max = deployment.replicas() + deployment.maxSurge();
@@ -320,10 +325,10 @@ final class Rollout {
             return false;
         }
         int before = replicas(old);
-        // ReplicaSets that are to have no pods may still report some as available: those are going and must not count.
+        // ReplicaSets scaled to zero may still report available pods, which are about to terminate and must not count.
         List<Draft> oldest = old.stream().filter(draft -> draft.replicas > 0).sorted(BY_CREATION).toList();
         int availableLeft = oldest.stream().mapToInt(Draft::available).sum() + newest.available() - minAvailable;
-        // First what is not available anyway: it would only hold the rollout up.
+        // Scale down unavailable replicas first, since they would block the rollout.
         int unhealthyLeft = removable;
         for (Draft draft : oldest) {
             int unhealthy = Math.clamp(draft.replicas - draft.available(), 0, unhealthyLeft);
@@ -353,7 +358,7 @@ final class Rollout {
         }
     }
 
-    /** Old ReplicaSets beyond the limit go, the oldest revisions first, as long as nothing is left of them. */
+    /** Deletes old ReplicaSets beyond the revision history limit, oldest revision first, if they have no replicas. */
     private void deleteHistory() {
         Integer limit = deployment.historyLimit();
         if (limit == null) {

@@ -11,8 +11,8 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
 /**
- * Writes the status of a Deployment: its counts and its conditions Available, Progressing and ReplicaFailure, with the
- * reasons and messages that {@code kubectl rollout status} and people read.
+ * Computes a Deployment's status: its counts and the conditions Available, Progressing and ReplicaFailure. Reasons and
+ * messages match upstream's, since {@code kubectl rollout status} reads them.
  */
 final class RolloutStatus {
     private static final String PROGRESSING = "Progressing";
@@ -22,7 +22,7 @@ final class RolloutStatus {
     private static final String TIMED_OUT = "ProgressDeadlineExceeded";
     private static final String PAUSED = "DeploymentPaused";
 
-    /** A ReplicaSet, null while it is only planned, and the replicas it shall have. */
+    /** A ReplicaSet (null if not yet created) and its desired replicas. */
     record Counted(@Nullable ReplicaSetView known, int replicas) {}
 
     private final DeploymentView deployment;
@@ -41,7 +41,7 @@ final class RolloutStatus {
         return tree;
     }
 
-    // ---- counts ---------------------------------------------------------------------------------------------
+    // ---- counts
 
     void count(List<Counted> replicaSets, @Nullable ReplicaSetView newest) {
         int wanted = 0;
@@ -62,7 +62,7 @@ final class RolloutStatus {
             if (known.status().terminating() != null) {
                 terminating = terminating == null ? null : terminating + known.status().terminating();
             } else if (known.status().observedGeneration() != 0) {
-                terminating = null; // an older controller does not say
+                terminating = null; // an older ReplicaSet controller does not report this count
             }
         }
         put("observedGeneration", deployment.generation());
@@ -83,7 +83,7 @@ final class RolloutStatus {
         }
     }
 
-    /** The server leaves zeros out, so they are left out for comparing. */
+    /** Sets a count. Zero is omitted, as in the API server's encoding, so that statuses compare equal. */
     private void put(String field, long value) {
         if (value == 0) {
             tree.remove(field);
@@ -92,9 +92,11 @@ final class RolloutStatus {
         }
     }
 
-    // ---- conditions -----------------------------------------------------------------------------------------
+    // ---- conditions
 
-    /** While it is paused, time does not count against the rollout. */
+    /**
+     * Updates the Progressing condition on pause and resume. Paused time does not count toward the progress deadline.
+     */
     void pausedOrResumed() {
         if (deployment.progressDeadlineSeconds() == null) {
             return;
@@ -110,28 +112,28 @@ final class RolloutStatus {
         }
     }
 
-    /** A ReplicaSet of the current template is there although nothing was said of progress yet. */
+    /** Sets the Progressing condition, if it is missing, for an existing ReplicaSet of the current template. */
     void foundReplicaSet(String name) {
         if (deployment.progressDeadlineSeconds() != null && Conditions.find(tree, PROGRESSING) == null) {
             set(PROGRESSING, "True", "FoundNewReplicaSet", "Found new replica set \"" + name + "\"");
         }
     }
 
-    /** The ReplicaSet was created under this name. */
+    /** Sets the Progressing condition for a newly created ReplicaSet. */
     static void createdReplicaSet(ObjectNode status, String name, Instant now) {
         put(status, PROGRESSING, "True", "NewReplicaSetCreated", "Created new replica set \"" + name + "\"", now);
     }
 
-    /** The ReplicaSet could not be created. */
+    /** Sets the Progressing condition for a failed ReplicaSet creation. */
     static void failedToCreate(ObjectNode status, String message, Instant now) {
         put(status, PROGRESSING, "False", "ReplicaSetCreateError", message, now);
     }
 
     /**
-     * Judges the progress of a rollout.
+     * Updates the Progressing condition from the state of the rollout.
      *
      * @param replicaSet the name of the current template's ReplicaSet, or empty
-     * @param justCreated whether it is only about to be created, which is progress in itself
+     * @param justCreated whether that ReplicaSet is about to be created, which counts as progress
      */
     void progress(String replicaSet, boolean justCreated) {
         Integer deadline = deployment.progressDeadlineSeconds();
@@ -151,7 +153,7 @@ final class RolloutStatus {
         if (deployment.complete(tree)) {
             set(PROGRESSING, "True", NEW_AVAILABLE, who + " has successfully progressed.");
         } else if (progressed()) {
-            // Every sign of progress moves the time, even with the same reason.
+            // Any progress refreshes lastUpdateTime, even if the reason is unchanged.
             ObjectNode fresh = condition(PROGRESSING, "True", "ReplicaSetUpdated", who + " is progressing.", now);
             if (condition != null && condition.path("status").asString("").equals("True")) {
                 fresh.set("lastTransitionTime", condition.path("lastTransitionTime"));
@@ -180,7 +182,7 @@ final class RolloutStatus {
         return reason().equals(TIMED_OUT) || updated(condition).plusSeconds(deadlineSeconds).isBefore(now);
     }
 
-    /** Passes a ReplicaSet's failure on, that of the current template first. */
+    /** Copies a ReplicaSet's ReplicaFailure condition to the Deployment, preferring that of the new ReplicaSet. */
     void failures(@Nullable ReplicaSetView newest, List<ReplicaSetView> all) {
         ObjectNode failure = newest == null ? null : newest.status().failure();
         for (int i = 0; i < all.size() && failure == null; i++) {
@@ -198,7 +200,7 @@ final class RolloutStatus {
         }
     }
 
-    /** Milliseconds until a rollout without progress counts as failed; 0 when that cannot come. */
+    /** Returns the milliseconds until the progress deadline, or 0 if no deadline applies. */
     long requeueMillis() {
         Integer deadline = deployment.progressDeadlineSeconds();
         ObjectNode condition = Conditions.find(tree, PROGRESSING);
@@ -207,7 +209,7 @@ final class RolloutStatus {
             return 0;
         }
         long left = updated(condition).plusSeconds(deadline).toEpochMilli() - now.toEpochMilli();
-        return Math.max(0, left) + 1000; // times have whole seconds
+        return Math.max(0, left) + 1000; // timestamps have a resolution of one second
     }
 
     private String reason() {
@@ -227,7 +229,9 @@ final class RolloutStatus {
         put(tree, type, status, reason, message, now);
     }
 
-    /** Sets a condition unless it says the same already; its transition time moves only with its status. */
+    /**
+     * Sets a condition unless its status and reason are unchanged. The transition time changes only with the status.
+     */
     private static void put(ObjectNode tree, String type, String status, String reason, String message, Instant now) {
         ObjectNode known = Conditions.find(tree, type);
         ObjectNode fresh = condition(type, status, reason, message, now);

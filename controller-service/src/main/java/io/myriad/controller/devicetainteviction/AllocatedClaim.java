@@ -18,9 +18,9 @@ import io.myriad.controller.model.Taint;
 import io.myriad.controller.model.Toleration;
 
 /**
- * What is kept of a ResourceClaim that has devices; nothing is kept of others.
+ * The cached fields of an allocated ResourceClaim. Unallocated claims are not cached.
  *
- * @param pods the pods that use it
+ * @param pods the pods that the claim is reserved for
  */
 record AllocatedClaim(List<Device> devices, List<User> pods) {
     static final Index<AllocatedClaim> BY_POD = new Index<>("pod",
@@ -29,7 +29,7 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
             (key, claim) -> claim.devices.stream().map(Device::pool).distinct().toList());
 
     /**
-     * A device of the claim.
+     * An allocated device.
      *
      * @param pool its driver and pool, separated by a slash
      */
@@ -39,12 +39,12 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
     record User(String name, String uid) {}
 
     /**
-     * What is to happen to the pods of a claim.
+     * A pending eviction of a claim's pods.
      *
-     * @param rules the uids of the DeviceTaintRules that are a reason
+     * @param rules the UIDs of the DeviceTaintRules that cause it
      */
     record Eviction(Instant when, Set<String> rules) {
-        /** For a pod with another claim: the first of both, for all reasons. */
+        /** Merges the evictions of two claims of one pod: the earlier time, and the rules of both. */
         Eviction and(@Nullable Eviction other) {
             if (other == null) {
                 return this;
@@ -85,10 +85,10 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
     }
 
     /**
-     * When its pods have to go, or null if they may stay.
+     * Returns the eviction of the claim's pods, or null if they may keep running.
      *
-     * @param taints those of a device itself
-     * @param rules the rules that evict
+     * @param taints returns the taints that a device has in its ResourceSlice
+     * @param rules the DeviceTaintRules with the effect NoExecute
      */
     @Nullable
     Eviction eviction(Function<Device, List<Taint>> taints, Collection<TaintRule> rules) {
@@ -106,7 +106,7 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
         return eviction;
     }
 
-    /** Until when a taint is tolerated; null for ever. */
+    /** Returns the time until which a taint is tolerated, or null if it is tolerated forever. */
     private static @Nullable Instant end(Device device, Taint taint) {
         long seconds = Long.MAX_VALUE;
         for (Toleration toleration : device.tolerations) {

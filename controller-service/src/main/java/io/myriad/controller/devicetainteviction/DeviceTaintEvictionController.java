@@ -45,7 +45,7 @@ public final class DeviceTaintEvictionController implements LoopController {
     private static final Disruption DISRUPTION = new Disruption("DeletionByDeviceTaintManager",
             "Device Taint manager: deleting due to NoExecute taint");
 
-    /** A pod, or a rule whose condition is due. */
+    /** A work queue key: a pod, or a DeviceTaintRule whose condition needs an update. */
     private record Work(boolean pod, ObjectKey key) {}
 
     private final ControllerContext context;
@@ -57,12 +57,10 @@ public final class DeviceTaintEvictionController implements LoopController {
     private final Informer<TaintRule> rules;
     private final ControlLoop<Work> loop;
     private final Set<ObjectKey> scheduled = ConcurrentHashMap.newKeySet();
-    /** How many pods a rule has evicted, by its uid. */
+    /** The number of pods evicted by each rule, by rule UID. */
     private final Map<String, Integer> evicted = new ConcurrentHashMap<>();
 
-    /**
-     * @param workers how many pods and rules are worked on at a time
-     */
+    /** @param workers the number of pods and rules synced concurrently */
     public DeviceTaintEvictionController(int workers, ControllerContext context) {
         this.context = context;
         this.events = context.recorder(context.name());
@@ -145,7 +143,7 @@ public final class DeviceTaintEvictionController implements LoopController {
         }
 
         private void wake(PoolSlice slice) {
-            // Others of the pool may be outdated from now on.
+            // A new pool generation may make the pool's other slices obsolete.
             if (slices.byIndex(PoolSlice.BY_POOL, slice.pool()).stream().anyMatch(one -> !one.taints().isEmpty())
                     || !slice.taints().isEmpty() || !scheduled.isEmpty()) {
                 wakePods(claims.byIndex(AllocatedClaim.BY_POOL, slice.pool()));
@@ -283,7 +281,7 @@ public final class DeviceTaintEvictionController implements LoopController {
                 simulated ? published(rule) : 0, allocated);
     }
 
-    /** Asks for it, as hardly any rule wants to know. */
+    /** Counts the published devices that a rule selects. Lists them from the API server, since few rules need this. */
     private int published(TaintRule rule) {
         int count = 0;
         String next = "";

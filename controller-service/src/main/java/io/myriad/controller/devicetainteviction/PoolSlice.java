@@ -13,11 +13,11 @@ import io.myriad.control.informer.Index;
 import io.myriad.controller.model.Taint;
 
 /**
- * What is kept of a ResourceSlice.
+ * The cached fields of a ResourceSlice.
  *
  * @param pool its driver and pool, separated by a slash
- * @param generation only the slices of a pool's newest generation count
- * @param taints the taints that evict, by device
+ * @param generation the pool generation; only slices with the highest one are used
+ * @param taints the NoExecute taints by device name
  */
 record PoolSlice(String pool, long generation, Map<String, List<Taint>> taints) {
     static final Index<PoolSlice> BY_POOL = new Index<>("pool", (key, slice) -> List.of(slice.pool));
@@ -37,7 +37,7 @@ record PoolSlice(String pool, long generation, Map<String, List<Taint>> taints) 
                 spec.path("pool").path("generation").asLong(0), Map.copyOf(taints));
     }
 
-    /** The taints of a device in the slices of its pool. */
+    /** Returns a device's taints from the current slices of its pool. */
     static List<Taint> taints(Collection<PoolSlice> pool, String device) {
         long newest = pool.stream().mapToLong(PoolSlice::generation).max().orElse(0);
         return pool.stream().filter(slice -> slice.generation == newest)

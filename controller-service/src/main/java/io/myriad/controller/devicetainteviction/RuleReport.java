@@ -2,14 +2,14 @@ package io.myriad.controller.devicetainteviction;
 
 import io.myriad.controller.model.Taint;
 
-/** The condition that tells users what a DeviceTaintRule does, or would do. */
+/** The EvictionInProgress condition of a DeviceTaintRule, which reports what it evicts or would evict. */
 record RuleReport(boolean inProgress, String reason, String message) {
     /**
-     * @param pods the pods that have to go, or would have to
-     * @param namespaces in how many namespaces they are
-     * @param evicted how many pods have gone since the controller started
-     * @param published how many devices the rule selects; only counted for the effect None
-     * @param allocated how many of them claims have; only counted for the effect None
+     * @param pods the number of pods that are, or would be, pending eviction
+     * @param namespaces the number of their namespaces
+     * @param evicted the number of pods evicted since the controller started
+     * @param published the number of devices that the rule selects; counted only for the effect None
+     * @param allocated the number of those that are allocated; counted only for the effect None
      */
     static RuleReport of(String effect, int pods, int namespaces, int evicted, int published, int allocated) {
         String gone = evicted == 0 ? "" : count(evicted, "pod", "pods") + " evicted since starting the controller.";

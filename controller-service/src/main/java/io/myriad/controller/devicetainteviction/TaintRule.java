@@ -11,11 +11,11 @@ import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Taint;
 
 /**
- * What is kept of a DeviceTaintRule.
+ * The cached fields of a DeviceTaintRule.
  *
- * @param selector which devices it taints; a field that is missing selects all, and no selector none
- * @param taint the taint, whose effect may be another one than eviction
- * @param reported when its condition was last written, or null if that was for another generation or never
+ * @param selector the device selector; an unset field matches all devices, and a missing selector none
+ * @param taint the taint, whose effect need not be NoExecute
+ * @param reported when its condition was last written, or null if not for this generation
  */
 record TaintRule(String name, String uid, long generation, JsonNode selector, Taint taint,
         @Nullable Instant reported) {
@@ -37,7 +37,7 @@ record TaintRule(String name, String uid, long generation, JsonNode selector, Ta
         return taint.effect().equals(Taint.NO_EXECUTE);
     }
 
-    /** The same rule if it evicted pods, to tell what it would do. */
+    /** Returns this rule with the effect NoExecute, for a dry run. */
     TaintRule evicting() {
         return new TaintRule(name, uid, generation, selector,
                 new Taint(taint.key(), taint.value(), Taint.NO_EXECUTE, taint.added()), reported);

@@ -1,4 +1,4 @@
-/** Evicts pods from devices that are tainted. */
+/** Evicts pods that use tainted devices. */
 @NullMarked
 package io.myriad.controller.devicetainteviction;
 

@@ -16,28 +16,28 @@ import io.myriad.controller.model.IntOrPercent;
 import io.myriad.controller.model.Pod;
 
 /**
- * The status that a budget should have. Pure.
+ * The computed status of a PodDisruptionBudget.
  *
  * @param tree the status
- * @param recheckMillis when an eviction that was admitted has to have led to a deletion; 0 when there is none
- * @param notDeleted pods whose eviction was admitted and which are still not being deleted
+ * @param recheckMillis the time until the next entry in {@code disruptedPods} expires, or 0 if there is none
+ * @param notDeleted pods whose eviction was admitted but that were not deleted in time
  */
 record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
-    /** How long after an eviction was admitted the deletion may take to be seen here. */
+    /** The time within which an admitted eviction is expected to show up as a pod deletion. */
     static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONDITION = "DisruptionAllowed";
 
-    /** Whether the number of replicas that the pods' owners want matters to a budget. */
+    /** Whether a budget depends on the scale of the pods' controllers. */
     static boolean countsReplicas(JsonNode spec) {
         return spec.has("maxUnavailable") || !spec.path("minAvailable").isNumber() && spec.has("minAvailable");
     }
 
     /**
-     * The status of a budget.
+     * Computes the status of a budget.
      *
-     * @param budget the whole budget
+     * @param budget the PodDisruptionBudget
      * @param pods the pods that it selects
-     * @param replicas how many replicas the pods' owners want, where that matters
+     * @param replicas the total scale of the pods' controllers, if the budget depends on it
      */
     static BudgetStatus of(ObjectNode budget, Collection<Pod> pods, int replicas, Instant now) {
         JsonNode spec = budget.path("spec");
@@ -72,7 +72,7 @@ record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
                 healthy++;
             }
         }
-        // Without an expected pod nothing is allowed: pods may be appearing that have not been counted yet.
+        // With no expected pods, allow no disruption: pods may be starting that have not been counted yet.
         int allowed = expected <= 0 ? 0 : Math.max(0, healthy - desired);
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         long generation = budget.path("metadata").path("generation").asLong(0);
@@ -89,7 +89,9 @@ record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
                 notDeleted);
     }
 
-    /** The status of a budget that could not be counted: nothing may be evicted, and the reason is shown. */
+    /**
+     * Returns the fail-safe status after a sync error: no disruption is allowed, and the condition gives the reason.
+     */
     static ObjectNode failed(ObjectNode budget, String why, Instant now) {
         ObjectNode status = budget.path("status") instanceof ObjectNode known
                 ? known.deepCopy()

@@ -27,9 +27,9 @@ import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.PrintedSelector;
 
-/** Counts the pods of each budget, and says in its status how many of them may be evicted. */
+/** Maintains the status of PodDisruptionBudgets: counts their healthy pods and the allowed disruptions. */
 public final class DisruptionController implements Controller {
-    /** For so many pods more in a namespace, changes are counted a millisecond later: counting looks at all of them. */
+    /** A sync scans all pods of the namespace, so it is delayed by one millisecond for each this many pods. */
     private static final int COUNTED_IN_A_MILLISECOND = 20;
     private static final long COUNT_MAX_MILLIS = 500;
 
@@ -42,9 +42,7 @@ public final class DisruptionController implements Controller {
     private final ControlLoop<ObjectKey> loop;
     private final StaleDisruptions stale;
 
-    /**
-     * @param workers how many budgets are counted at a time
-     */
+    /** @param workers the number of budgets synced concurrently */
     public DisruptionController(int workers, Discovery discovery, ControllerContext context) {
         this.context = context;
         this.budgets = context.informers().disruptionBudgets();
@@ -73,7 +71,7 @@ public final class DisruptionController implements Controller {
         return CompletableFuture.allOf(loop.stop(graceMillis), stale.stop(graceMillis));
     }
 
-    /** Wakes the budgets that a pod's change concerns. */
+    /** Enqueues the budgets affected by a pod change. */
     private final class PodHandler implements InformerHandler<Pod> {
         @Override
         public void added(ObjectKey key, Pod now, boolean initial) {
@@ -169,7 +167,7 @@ public final class DisruptionController implements Controller {
         }
         BudgetStatus status = BudgetStatus.of(tree, selected, replicas, context.clock().instant());
         for (Pod pod : status.notDeleted()) {
-            // Upstream names the namespace twice.
+            // Upstream's message has the namespace twice.
             recorder.record(Event.warning(pod.reference(), "NotDeleted", "Pod was expected by PDB " + key.namespace()
                     + "/" + key.namespace() + " to be deleted but it wasn't"));
         }
@@ -183,7 +181,7 @@ public final class DisruptionController implements Controller {
         write(key, tree, BudgetStatus.failed(tree, why, context.clock().instant()));
     }
 
-    /** On the version that was counted: what evictions have taken meanwhile makes this a conflict. */
+    /** Updates the status with the resource version that was read, so that a concurrent eviction causes a conflict. */
     private void write(ObjectKey key, ObjectNode tree, ObjectNode status) {
         if (!JsonValues.equal(tree.path("status"), status)) {
             tree.set("status", status);

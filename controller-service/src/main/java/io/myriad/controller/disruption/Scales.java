@@ -20,11 +20,11 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 
 /**
- * Finds how many replicas the owners of pods want: from the caches where the kind is known, otherwise from the owner's
- * scale subresource.
+ * Finds the desired replicas of pods' controllers: from informer caches for built-in kinds, otherwise from the scale
+ * subresource.
  */
 final class Scales {
-    /** Why the replicas of a budget's pods cannot be counted. */
+    /** Thrown if the expected number of a budget's pods cannot be determined. */
     static final class UncountableException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,10 +34,10 @@ final class Scales {
     }
 
     /**
-     * What the pods' owners want.
+     * The expected scale of a budget's pods.
      *
-     * @param replicas the sum over all owners
-     * @param unmanaged whether some pod has no owner
+     * @param replicas the sum of the desired replicas of their controllers
+     * @param unmanaged whether any pod has no controller
      */
     record Expected(int replicas, boolean unmanaged) {}
 
@@ -84,7 +84,7 @@ final class Scales {
         };
     }
 
-    /** A Deployment's ReplicaSets come and go; what counts is the Deployment. */
+    /** Returns the scale of a ReplicaSet or, if a Deployment controls it, of that Deployment. */
     private @Nullable Scale replicaSet(String namespace, OwnerReference owner) {
         CachedObject replicaSet = replicaSets.get(namespace, owner.name());
         if (replicaSet == null || !replicaSet.meta().uid().equals(owner.uid())) {
@@ -118,7 +118,8 @@ final class Scales {
             if (refused.status().reason() != StatusReason.NOT_FOUND) {
                 throw refused;
             }
-            // Either the owner is not there, which the answer names, or its kind has no scale.
+            // NotFound with an object name means that the owner is missing; without one, that the kind has no scale
+            // subresource.
             if (refused.status().details() != null && !refused.status().details().name().isEmpty()) {
                 return null;
             }

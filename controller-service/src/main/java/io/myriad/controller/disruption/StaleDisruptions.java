@@ -22,7 +22,7 @@ import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Pod;
 
-/** Takes back the condition DisruptionTarget of pods that nobody has deleted two minutes later. */
+/** Resets the DisruptionTarget condition of pods that have not been deleted after two minutes. */
 final class StaleDisruptions implements LoopController {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String CONDITION = "DisruptionTarget";
@@ -69,11 +69,11 @@ final class StaleDisruptions implements LoopController {
         return left[0];
     }
 
-    /** Since when and why the pod is marked is rarely of interest, so it is read from the API. */
+    /** Reads the pod from the API server, since the condition's time and reason are rarely needed and not cached. */
     private long takeBack(ApiPath path, Pod pod) {
         ObjectNode tree = context.client().get(path);
         ObjectNode condition = Conditions.find(tree.path("status"), CONDITION);
-        // A kubelet may take as long as it wants to end a pod.
+        // A condition set by the kubelet is never stale: termination may take any time.
         if (condition == null || !condition.path("status").asString("").equals("True")
                 || condition.path("reason").asString("").equals("TerminationByKubelet")
                 || tree.path("metadata").has("deletionTimestamp")) {

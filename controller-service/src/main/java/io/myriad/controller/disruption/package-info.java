@@ -1,4 +1,4 @@
-/** Keeps the status of PodDisruptionBudgets, by which evictions are admitted. */
+/** Maintains the status of PodDisruptionBudgets, which the Eviction API uses to admit evictions. */
 @NullMarked
 package io.myriad.controller.disruption;
 

@@ -31,7 +31,10 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.PodServices;
 import io.myriad.controller.model.Service;
 
-/** Keeps the Endpoints objects of Services that select pods, and removes them with their Service: they have no owner. */
+/**
+ * Maintains the Endpoints of Services with a selector. Also deletes them with their Service, since they have no owner
+ * reference.
+ */
 public final class EndpointsController implements LoopController {
     private static final String MANAGER = "endpoint-controller";
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
@@ -48,9 +51,7 @@ public final class EndpointsController implements LoopController {
     private final Set<ObjectKey> deletedServices = ConcurrentHashMap.newKeySet();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many Services are worked on at a time
-     */
+    /** @param workers the number of Services synced concurrently */
     public EndpointsController(int workers, ControllerContext context) {
         this.context = context;
         this.services = context.informers().services();
@@ -88,7 +89,7 @@ public final class EndpointsController implements LoopController {
         }
     }
 
-    /** Somebody else changes or deletes what we wrote. */
+    /** Enqueues a Service when its Endpoints change, to revert changes by other clients. */
     private final class EndpointsHandler implements InformerHandler<CachedObject> {
         @Override
         public void added(ObjectKey key, CachedObject now, boolean initial) {
@@ -107,7 +108,7 @@ public final class EndpointsController implements LoopController {
         }
     }
 
-    /** Services, and what deleted Services have left. */
+    /** Returns the keys of all Services and Endpoints, including Endpoints left over from deleted Services. */
     private Set<ObjectKey> keys() {
         Set<ObjectKey> keys = new HashSet<>(services.keys());
         keys.addAll(endpoints.keys());

@@ -17,13 +17,13 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 
 /**
- * The subsets of an Endpoints object: addresses that have the same ports stand together, each once, sorted. Pure.
+ * The subsets of an Endpoints object: addresses grouped by their ports, deduplicated and sorted.
  *
- * @param subsets the subsets, as the API writes them
- * @param truncated whether addresses had to be left out
+ * @param subsets the subsets in API format
+ * @param truncated whether addresses were dropped
  */
 record Subsets(ArrayNode subsets, boolean truncated) {
-    /** Addresses of one object at most; more are a matter for EndpointSlices. */
+    /** Maximum number of addresses in one Endpoints object. Only EndpointSlices hold more. */
     static final int ADDRESSES_MAX = 1000;
 
     private record Port(String name, int number, String protocol, String appProtocol) {}
@@ -110,9 +110,9 @@ record Subsets(ArrayNode subsets, boolean truncated) {
         return tree;
     }
 
-    /** A comparable form of the subsets of an object: order does not count. */
+    /** Returns an order-independent form of the subsets, for comparison. */
     static Map<String, TreeSet<String>> comparable(JsonNode subsets) {
-        Map<String, TreeSet<String>> comparable = new LinkedHashMap<>(); // equal maps have equal entries in any order
+        Map<String, TreeSet<String>> comparable = new LinkedHashMap<>(); // map equality ignores order
         for (JsonNode subset : subsets) {
             TreeSet<String> ports = new TreeSet<>();
             subset.path("ports").forEach(port -> ports.add(new Port(port.path("name").asString(""),

@@ -10,27 +10,27 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 
 /**
- * A pod behind a Service, at one address.
+ * An endpoint of a Service: one address of a pod.
  *
  * @param address its IP address
- * @param ready whether it is to get new connections
- * @param serving whether it answers, also while it is being deleted
- * @param terminating whether it is being deleted
- * @param hostname its name within a headless Service, or empty
+ * @param ready whether it should receive new connections
+ * @param serving whether the pod is ready, even if it is terminating
+ * @param terminating whether the pod is being deleted
+ * @param hostname its hostname within a headless Service, or empty
  * @param node its node, or empty
  * @param zone its node's zone, or empty
- * @param pod name and uid of the pod
- * @param hints where connections should come from, by the Service's traffic distribution
+ * @param pod the target pod
+ * @param hints the topology hints for the Service's traffic distribution
  */
 record Endpoint(String address, boolean ready, boolean serving, boolean terminating, String hostname, String node,
         String zone, Target pod, Hints hints) {
-    /** A pod. */
+    /** An endpoint's {@code targetRef}. */
     record Target(String namespace, String name, String uid) {}
 
-    /** A zone and a node, each may be empty. */
+    /** Topology hints: a zone and a node, each of which may be empty. */
     record Hints(String zone, String node) {}
 
-    /** What makes it the same endpoint at another time. */
+    /** Identifies an endpoint across updates. */
     record Identity(String address, String podUid) {}
 
     Identity identity() {

@@ -32,13 +32,15 @@ import io.myriad.controller.model.PodServices;
 import io.myriad.controller.model.Service;
 import io.myriad.controller.pods.Ownership;
 
-/** Keeps the EndpointSlices of Services that select pods. Those of deleted Services go with their owner. */
+/**
+ * Maintains the EndpointSlices of Services with a selector. The garbage collector deletes those of deleted Services.
+ */
 public final class EndpointSliceController implements LoopController {
     private static final String MANAGER = "endpointslice-controller.k8s.io";
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
     private static final String HEADLESS = "service.kubernetes.io/headless";
-    /** A pod's node that is not known yet is looked for again after this. */
+    /** The retry delay if a pod's node is not in the cache yet. */
     private static final long NODE_RETRY_MILLIS = 1_000;
 
     private final ControllerContext context;
@@ -50,9 +52,7 @@ public final class EndpointSliceController implements LoopController {
     private final SliceMetrics metrics;
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many Services are worked on at a time
-     */
+    /** @param workers the number of Services synced concurrently */
     public EndpointSliceController(int workers, ControllerContext context) {
         this.context = context;
         this.services = context.informers().services();
@@ -71,7 +71,7 @@ public final class EndpointSliceController implements LoopController {
         return loop;
     }
 
-    /** Somebody else changes or deletes our slices. */
+    /** Enqueues a Service when its slices change, to revert changes by other clients. */
     private final class SliceHandler implements InformerHandler<CachedObject> {
         @Override
         public void updated(ObjectKey key, CachedObject before, CachedObject now) {
@@ -143,7 +143,9 @@ public final class EndpointSliceController implements LoopController {
         return false;
     }
 
-    /** Finds the endpoints of a family; false when a pod had to be left out because its node is not known. */
+    /**
+     * Collects the endpoints of an IP family. Returns false if a pod was skipped because its node is not in the cache.
+     */
     private boolean collect(Service service, String family, Map<Slice.Group, List<Endpoint>> desired) {
         boolean complete = true;
         for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, service.meta().namespace())) {
@@ -190,7 +192,7 @@ public final class EndpointSliceController implements LoopController {
 
     private void carryOut(ObjectKey key, Service service, Map<String, CachedObject> sources, SlicePlan plan) {
         ApiPath path = ApiPath.of(Resources.ENDPOINT_SLICES).in(key.namespace());
-        // What is new comes first, so that an endpoint which moves from one slice to another is never in none.
+        // Create before updating and deleting, so that an endpoint that moves between slices is never missing.
         for (Slice slice : plan.create()) {
             try {
                 writes.wrote(key, slices, context.client().create(path, create(service, slice)));

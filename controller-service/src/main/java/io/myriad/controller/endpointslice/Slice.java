@@ -12,22 +12,19 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.model.CachedObject;
 
 /**
- * An EndpointSlice, as it is or as it shall be.
+ * An existing or desired EndpointSlice.
  *
- * @param name its name, empty for one that is to be created
- * @param group what its endpoints have in common
- * @param endpoints the endpoints
- * @param labels its labels
+ * @param name its name, or empty if it is yet to be created
+ * @param group its address type and ports
  */
 record Slice(String name, Group group, List<Endpoint> endpoints, Map<String, String> labels) {
-    /** A port of a slice. */
     record Port(String name, int number, String protocol, String appProtocol) {}
 
     /**
-     * What all endpoints of a slice have in common.
+     * The address type and ports that all endpoints of a slice share.
      *
      * @param addressType IPv4 or IPv6
-     * @param ports the ports, sorted
+     * @param ports the sorted ports
      */
     record Group(String addressType, List<Port> ports) {}
 

@@ -17,21 +17,21 @@ import io.micrometer.core.instrument.Tags;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.metrics.GaugeFamily;
 
-/** How many endpoints and slices there are, and how they change; with upstream's names and buckets. Thread-safe. */
+/** Metrics on the number and changes of endpoints and slices, with upstream's names and buckets. Thread-safe. */
 final class SliceMetrics {
     private static final String PREFIX = "endpoint_slice_controller_";
-    /** 2, 4, 8, and so on. */
+    /** Exponential histogram buckets: 2, 4, 8, and so on. */
     private static final double[] BOUNDS = IntStream.rangeClosed(1, 15).mapToDouble(i -> 1 << i).toArray();
 
     /**
-     * What a Service has.
+     * The endpoint and slice counts of one Service.
      *
-     * @param slices how many slices there are
-     * @param needed how many would do
-     * @param trafficDistribution what it asks for, or empty
+     * @param slices the actual number of slices
+     * @param needed the minimum number of slices for its endpoints
+     * @param trafficDistribution its {@code spec.trafficDistribution}, or empty
      */
     record Figures(int endpoints, int slices, int needed, String trafficDistribution) {
-        /** With those of another address family. */
+        /** Adds the counts of another address family. */
         Figures plus(Map<Slice.Group, List<Endpoint>> desired, int otherSlices) {
             int all = desired.values().stream().mapToInt(List::size).sum();
             int some = desired.values().stream()
@@ -60,7 +60,7 @@ final class SliceMetrics {
         registry.gauge(PREFIX + name, services, all -> all.values().stream().mapToInt(part).sum());
     }
 
-    /** A Service's slices are as they should be now. */
+    /** Records a Service's counts after a successful sync. */
     void synced(ObjectKey service, Figures now) {
         Figures before = services.put(service, now);
         if (before == null || !before.trafficDistribution.equals(now.trafficDistribution)) {
@@ -82,7 +82,7 @@ final class SliceMetrics {
         distributions.set(counts);
     }
 
-    /** Counts the endpoints that come and go with a plan. */
+    /** Records the number of endpoints that a plan adds and removes. */
     void planned(Collection<Slice> existing, SlicePlan plan) {
         Set<Endpoint.Identity> written = new HashSet<>();
         Set<String> touched = new HashSet<>(plan.delete());

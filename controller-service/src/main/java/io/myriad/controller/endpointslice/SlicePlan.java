@@ -10,20 +10,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributes endpoints over slices with as few writes as possible. Pure.
+ * Distributes endpoints over slices with as few writes as possible. Has no side effects.
  *
- * <p>An endpoint stays in the slice it is in. What is new goes first into slices that must be written anyway, the fullest
- * first, then into new full ones, and the rest, if it fits, into a slice that has room. Slices that have become empty are turned into
- * those that would be created, or deleted. A Service always has at least one slice per address family.
+ * <p>An endpoint stays in its slice. New endpoints go first into slices that must be updated anyway, fullest first,
+ * then into new full slices, and the remainder into an existing slice if it fits. Slices that have become empty are
+ * reused instead of creating new ones, or else deleted. A Service always has at least one slice per address family.
  *
- * @param create slices to create
- * @param update slices to write, with their names
- * @param delete names of slices to delete
+ * @param create the slices to create
+ * @param update the slices to update
+ * @param delete the names of the slices to delete
  */
 record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
     static final int ENDPOINTS_PER_SLICE_MAX = 100;
 
-    /** A slice while it is being worked on. */
+    /** A mutable slice during planning. */
     private static final class Draft {
         final Slice known;
         final List<Endpoint> kept = new ArrayList<>();
@@ -37,9 +37,9 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
     /**
      * Plans the slices of one address family.
      *
-     * @param existing the slices there are, all of this family and this Service
-     * @param desired the endpoints that there should be, by what they have in common
-     * @param labels the labels slices should have
+     * @param existing the Service's current slices of this family
+     * @param desired the desired endpoints by address type and ports
+     * @param labels the desired labels of the slices
      * @param addressType the family
      */
     static SlicePlan of(Collection<Slice> existing, Map<Slice.Group, List<Endpoint>> desired,
@@ -64,7 +64,10 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
         return plan;
     }
 
-    /** One placeholder that is there already stays; others go. */
+    /**
+     * Removes one existing placeholder slice from the unneeded slices, so that it is retained. Returns whether there
+     * was one.
+     */
     private static boolean removeOne(List<Slice> left, Slice placeholder) {
         for (Slice slice : left) {
             if (isPlaceholder(slice, placeholder)) {
@@ -132,7 +135,7 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
         }
     }
 
-    /** The fullest slice into which so many more endpoints fit, or null. */
+    /** Returns the fullest slice that has room for the given number of endpoints, or null. */
     private static @Nullable Draft roomiest(List<Draft> drafts, int more) {
         Draft best = null;
         for (Draft draft : drafts) {
@@ -144,7 +147,10 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
         return best;
     }
 
-    /** Writing a slice that nobody needs any more costs less than deleting it and creating another. */
+    /**
+     * Turns planned creations into updates of unneeded slices, which is cheaper than a delete and a create. Deletes the
+     * rest.
+     */
     private void reuse(List<Slice> left) {
         for (Slice slice : left) {
             if (create.isEmpty()) {

@@ -24,10 +24,10 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Service;
 
-/** Keeps EndpointSlices like the Endpoints of Services that select no pods. */
+/** Mirrors the Endpoints of Services without a selector to EndpointSlices. */
 public final class EndpointSliceMirroringController implements LoopController {
     private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
-    /** Leaders were once elected with Endpoints; these change every second and have no addresses. */
+    /** Marks Endpoints used as legacy leader election locks, which change constantly and have no addresses. */
     private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
 
     private final ControllerContext context;
@@ -40,8 +40,8 @@ public final class EndpointSliceMirroringController implements LoopController {
     private final ControlLoop<ObjectKey> loop;
 
     /**
-     * @param workers how many Endpoints are worked on at a time
-     * @param endpointsMax how many addresses a slice gets
+     * @param workers the number of Endpoints synced concurrently
+     * @param endpointsMax the maximum number of addresses mirrored per subset
      */
     public EndpointSliceMirroringController(int workers, int endpointsMax, ControllerContext context) {
         this.context = context;
@@ -66,7 +66,7 @@ public final class EndpointSliceMirroringController implements LoopController {
         return loop;
     }
 
-    /** Most Endpoints belong to Services that select pods. */
+    /** Whether Endpoints may need mirroring. Most belong to Services with a selector, and do not. */
     private boolean concerned(ObjectKey key) {
         Service service = services.get(key);
         return service == null || !service.selectsPods();
@@ -95,7 +95,7 @@ public final class EndpointSliceMirroringController implements LoopController {
         }
     }
 
-    /** Somebody else changes or deletes our slices. */
+    /** Enqueues Endpoints when their slices change, to revert changes by other clients. */
     private final class SliceHandler implements InformerHandler<CachedObject> {
         @Override
         public void updated(ObjectKey key, CachedObject before, CachedObject now) {

@@ -21,13 +21,13 @@ import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Names;
 
 /**
- * What it takes to have the addresses of Endpoints in EndpointSlices, one for each set of ports and address family.
+ * The changes that mirror Endpoints to EndpointSlices, with one slice per port set and address family.
  *
- * @param create slices to create
- * @param update slices to write
- * @param delete names of slices to delete
- * @param invalid how many addresses are none
- * @param skipped how many were left out, with those that are invalid
+ * @param create the slices to create
+ * @param update the slices to update
+ * @param delete the names of the slices to delete
+ * @param invalid the number of invalid addresses
+ * @param skipped the number of addresses not mirrored, including the invalid ones
  */
 record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> delete, int invalid, int skipped) {
     static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
@@ -38,16 +38,16 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
     private static final Set<String> OWN_ANNOTATIONS = Set.of("endpoints.kubernetes.io/last-change-trigger-time",
             "kubectl.kubernetes.io/last-applied-configuration");
 
-    /** What the endpoints of a slice have in common. The ports are sorted. */
+    /** The address family and sorted ports that the endpoints of a slice share. */
     private record Group(String family, List<JsonNode> ports) {}
 
-    /** An address as the Endpoints describe it, and the uid of what it belongs to. */
+    /** An IP address in Endpoints, and the UID of its target. */
     private record Address(String ip, String uid) {}
 
     /**
-     * @param endpoints the Endpoints
-     * @param slices those that were made of them before
-     * @param endpointsMax how many endpoints a slice may have
+     * @param endpoints the Endpoints to mirror
+     * @param slices their existing mirrored slices
+     * @param endpointsMax the maximum number of endpoints per slice
      */
     static Mirror of(ObjectNode endpoints, Collection<ObjectNode> slices, int endpointsMax) {
         int invalid = 0;
@@ -81,7 +81,9 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
         return mirror;
     }
 
-    /** The addresses that have the same ports, and whether they are ready. One that is said to be both is not. */
+    /**
+     * Groups addresses by port set, with their readiness. An address listed as both ready and not ready is not ready.
+     */
     private static Map<List<JsonNode>, Map<Address, Boolean>> subsets(ObjectNode endpoints,
             Map<Address, JsonNode> addresses) {
         Map<JsonNode, Map<Address, Boolean>> byPort = new LinkedHashMap<>();
@@ -126,7 +128,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
         return copy;
     }
 
-    /** An endpoint of a slice, or null if its address is none. */
+    /** Converts an address to a slice endpoint. Returns null if its IP is invalid. */
     private static @Nullable ObjectNode endpoint(JsonNode address, boolean ready) {
         ObjectNode endpoint = JsonNodeFactory.instance.objectNode();
         try {
@@ -216,7 +218,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
         return texts;
     }
 
-    /** Without versions: a pod changes often, and its address does not. */
+    /** Returns a slice's endpoints for comparison, without the targets' resource versions, which change often. */
     private static Set<JsonNode> endpoints(ObjectNode slice) {
         Set<JsonNode> endpoints = new HashSet<>();
         for (JsonNode endpoint : slice.path("endpoints")) {

@@ -1,4 +1,4 @@
-/** Copies Endpoints that users have made into EndpointSlices. */
+/** Mirrors user-managed Endpoints to EndpointSlices. */
 @NullMarked
 package io.myriad.controller.endpointslicemirroring;
 

@@ -27,7 +27,10 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.VolumeClaim;
 import io.myriad.controller.pods.Ownership;
 
-/** Makes a claim for each ephemeral volume of a pod. The pod owns it, so that it goes with the pod. */
+/**
+ * Creates a PersistentVolumeClaim for each generic ephemeral volume of a pod. The pod owns the claim, so it is
+ * garbage-collected with the pod.
+ */
 public final class EphemeralVolumeController implements LoopController {
     private final ControllerContext context;
     private final Informer<Pod> pods;
@@ -37,9 +40,7 @@ public final class EphemeralVolumeController implements LoopController {
     private final Counter failures;
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many pods are worked on at a time
-     */
+    /** @param workers the number of pods synced concurrently */
     public EphemeralVolumeController(int workers, ControllerContext context) {
         this.context = context;
         this.pods = context.informers().pods();
@@ -105,7 +106,7 @@ public final class EphemeralVolumeController implements LoopController {
         }
         String namespace = pod.meta().namespace();
         if (claims.get(namespace, use.claim()) != null) {
-            // Until somebody deletes it, which brings the pod back here.
+            // No retry: deleting the conflicting claim requeues the pod.
             fail(pod, volume, "PVC " + namespace + "/" + use.claim() + " was not created for pod " + pod.meta().key()
                     + " (pod is not owner)");
             return;

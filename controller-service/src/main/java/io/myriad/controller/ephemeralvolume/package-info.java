@@ -1,4 +1,4 @@
-/** Makes the claims of pods' ephemeral volumes. */
+/** Creates the claims of generic ephemeral volumes. */
 @NullMarked
 package io.myriad.controller.ephemeralvolume;
 

@@ -60,16 +60,19 @@ public final class GarbageCollector implements Controller {
     /** Time for the watch on an owner to catch up with the watch on its dependent. */
     private static final long LATER_MILLIS = 1_000;
     private static final long DISCOVERY_MILLIS = 30_000;
-    /** Servers take a moment until they serve a new kind: they are asked soon, and then at ever longer intervals. */
+    /**
+     * The first rediscovery delay after a new kind is defined. API servers need a moment to serve it, so retries back
+     * off from here.
+     */
     private static final long DISCOVERY_SOON_MILLIS = 250;
     private static final long DISCOVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int ABSENT_OWNERS_MAX = 10_000;
     private static final int UNKNOWN_KINDS_MAX = 1_000;
     private static final String DISCOVERY_KEY = "";
     private static final Set<String> NEEDED_VERBS = Set.of("delete", "list", "watch");
-    /** Events come and go by themselves, and there are many. */
+    /** Events are numerous and expire on their own. */
     private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
-    /** Their objects decide which other kinds are served. */
+    /** Resources whose objects add or remove other kinds, and so trigger rediscovery. */
     private static final Set<String> DEFINITIONS = Set.of("customresourcedefinitions.apiextensions.k8s.io",
             "apiservices.apiregistration.k8s.io");
 
@@ -82,14 +85,12 @@ public final class GarbageCollector implements Controller {
     private final AbsentOwners absentOwners = new AbsentOwners(ABSENT_OWNERS_MAX);
     private final ControlLoop<Graph.Work> loop;
     private final ControlLoop<String> discoveryLoop;
-    /** Kinds of owners that no server knew when it was asked. */
+    /** Owner kinds that were missing from discovery when they were looked up. */
     private final Set<GroupVersionKind> unknownKinds = ConcurrentHashMap.newKeySet();
     private volatile long discoveryMillis = DISCOVERY_MILLIS;
     private volatile boolean stopped;
 
-    /**
-     * @param workers how many objects are worked on at a time
-     */
+    /** @param workers the number of objects processed concurrently */
     public GarbageCollector(int workers, Discovery discovery, ControllerContext context) {
         this.context = context;
         this.discovery = discovery;
@@ -106,7 +107,7 @@ public final class GarbageCollector implements Controller {
         return context.name();
     }
 
-    /** Asks what there is to watch, until the server answers. */
+    /** Runs the initial discovery, retrying until it succeeds. */
     @Override
     public CompletableFuture<Void> prepare() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -138,7 +139,7 @@ public final class GarbageCollector implements Controller {
         return CompletableFuture.allOf(loop.stop(graceMillis), discoveryLoop.stop(graceMillis));
     }
 
-    // ---- watching -------------------------------------------------------------------------------------------
+    // ---- watching
 
     private long discover() {
         Discovery.Snapshot found = discovery.since(context.nanoTime().getAsLong());
@@ -186,7 +187,7 @@ public final class GarbageCollector implements Controller {
             @Override
             public void updated(ObjectKey key, Item before, Item now) {
                 if (!before.uid().equals(now.uid())) {
-                    deleted(key, before); // a successor of the same name, the deletion between them was not seen
+                    deleted(key, before); // recreated under the same name; the deletion was missed
                 }
                 enqueue(graph.put(now));
             }
@@ -227,7 +228,7 @@ public final class GarbageCollector implements Controller {
         }
     }
 
-    // ---- working --------------------------------------------------------------------------------------------
+    // ---- processing
 
     private long reconcile(Graph.Work work) {
         Item item = graph.get(work.uid());
@@ -259,7 +260,9 @@ public final class GarbageCollector implements Controller {
         }
     }
 
-    /** It waits for dependents that block it: those are looked at, or, when there are none, it may go. */
+    /**
+     * Continues a foreground deletion: enqueues the blocking dependents, or removes the finalizer if there are none.
+     */
     private long waitOrEnd(Item item) {
         boolean blocked = false;
         for (Item dependent : graph.dependentsOf(item.uid())) {
@@ -300,7 +303,7 @@ public final class GarbageCollector implements Controller {
                         delete.unblock() ? options : options.withResourceVersion(item.resourceVersion())));
             }
         }
-        // No watch will tell of the end of an owner that no watch has shown.
+        // Poll, since no watch will report the deletion of an owner that no watch has observed.
         return unobserved ? DISCOVERY_MILLIS : Reconciler.DONE;
     }
 
@@ -315,7 +318,7 @@ public final class GarbageCollector implements Controller {
         return ask(item, reference);
     }
 
-    /** Asks the server for exactly what the reference names. */
+    /** Looks up the exact object of an owner reference at the API server. */
     private Verdict.OwnerState ask(Item item, OwnerReference reference) {
         ApiResource resource = served(GroupVersionKind.of(reference.apiVersion(), reference.kind()));
         if (resource == null) {
@@ -346,7 +349,10 @@ public final class GarbageCollector implements Controller {
         }
     }
 
-    /** The resource of a kind; when there is none, its dependents are looked at again as soon as there is. */
+    /**
+     * Returns the resource of a kind. If it is unknown, the kind is recorded so that its dependents are requeued once
+     * it is discovered.
+     */
     private @Nullable ApiResource served(GroupVersionKind kind) {
         ApiResource known = discovery.known().kind(kind);
         if (known == null && unknownKinds.size() < UNKNOWN_KINDS_MAX) {
@@ -366,7 +372,7 @@ public final class GarbageCollector implements Controller {
         return Verdict.OwnerState.ABSENT;
     }
 
-    /** Sets all dependents free, then lets the object go. */
+    /** Orphans all dependents of an owner, then removes its orphan finalizer. */
     private long release(Item owner) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>();
         for (Item dependent : graph.dependentsOf(owner.uid())) {
@@ -384,7 +390,7 @@ public final class GarbageCollector implements Controller {
         return Reconciler.DONE;
     }
 
-    // ---- writing --------------------------------------------------------------------------------------------
+    // ---- writing
 
     private static ApiPath path(Item item) {
         return ApiPath.of(item.resource().name()).in(item.namespace()).named(item.name());
@@ -425,7 +431,7 @@ public final class GarbageCollector implements Controller {
         rewriteOwners(item, owners -> owners.forEach(owner -> ((ObjectNode) owner).put("blockOwnerDeletion", false)));
     }
 
-    /** Changes owner references by reading the object and patching it if it has not changed in between. */
+    /** Updates owner references with a read and a patch that is conditional on the resource version. */
     private void rewriteOwners(Item item, java.util.function.Consumer<ArrayNode> change) {
         ApiErrors.ignoreNotFound(() -> {
             JsonNode metadata = context.client().get(path(item)).path("metadata");
@@ -462,7 +468,7 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    /** The object as the server has it now, or null when it is gone. */
+    /** Reads the object from the API server. Returns null if it is gone or has another UID. */
     private @Nullable Item fresh(Item item) {
         ObjectNode tree = context.client().find(path(item));
         Item now = tree == null ? null : item(item.resource(), ApiObject.of(tree));

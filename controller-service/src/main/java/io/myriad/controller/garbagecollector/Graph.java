@@ -13,39 +13,39 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 
 /**
- * Who owns whom, as far as watches have told. Each change says which objects need a look; the graph itself deletes
- * nothing.
+ * The ownership graph, as observed through watches. Each update returns the work that it causes; the graph itself
+ * deletes nothing.
  *
- * <p>Two maps: objects by uid, and dependents by the uid of the owner they name, whether that owner is known or not. So an
- * owner that was never seen needs no stand-in: its dependents are found under its uid, and each looks for its owner at the
- * server. Example: Deployment d owns ReplicaSet r owns pods p, q. When r's deletion is seen, dependents[r] = {p, q} need a
- * look, and d too if it waits for its dependents.
+ * <p>It has two maps: objects by UID, and dependents by the UID of their owner, whether or not that owner has been
+ * observed. An unobserved owner therefore needs no virtual node: its dependents are found under its UID, and each looks
+ * the owner up at the API server. Example: Deployment d owns ReplicaSet r, which owns pods p and q. When r's deletion
+ * is observed, dependents[r] = {p, q} are enqueued, and so is d if it is being deleted in the foreground.
  *
  * <p>Thread-safe.
  */
 final class Graph {
-    /** Something to do. */
+    /** A work queue item. */
     sealed interface Work {
         String uid();
     }
 
-    /** See whether the object is to be deleted, or has waited long enough. */
+    /** Check whether the object must be deleted, or whether its foreground deletion can complete. */
     record Examine(String uid) implements Work {}
 
-    /** See the same, but not at once: its owner is not known yet, which it will be soon if it exists. */
+    /** Like {@link Examine}, but delayed, because the owner may just not have been observed yet. */
     record ExamineLater(String uid) implements Work {}
 
-    /** Set the object's dependents free. */
+    /** Orphan the object's dependents. */
     record Release(String uid) implements Work {}
 
     private final Map<String, Item> items = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
-    /** An object is there, or has changed. */
+    /** Adds or updates an object, and returns the resulting work. */
     synchronized List<Work> put(Item now) {
         Item before = items.put(now.uid(), now);
         if (before != null && before.isTiedLike(now)) {
-            return List.of(); // as with each renewal of a Lease
+            return List.of(); // the common case, such as a Lease renewal
         }
         List<Work> work = new ArrayList<>(2);
         if (before != null) {
@@ -83,7 +83,7 @@ final class Graph {
         }
     }
 
-    /** Owners that wait for their dependents need a look when one no longer blocks them. */
+    /** Enqueues the owners whose deletion this object no longer blocks. */
     private void unblockedOwners(Item before, Item now, List<Work> work) {
         for (OwnerReference reference : before.owners()) {
             OwnerReference after = now.reference(reference.uid());
@@ -93,7 +93,7 @@ final class Graph {
         }
     }
 
-    /** An object is gone. */
+    /** Removes a deleted object, and returns the resulting work. */
     synchronized List<Work> remove(String uid) {
         Item gone = items.remove(uid);
         if (gone == null) {
@@ -129,7 +129,7 @@ final class Graph {
         return items.get(uid);
     }
 
-    /** The objects that name this uid as an owner. */
+    /** Returns the objects with an owner reference to this UID. */
     synchronized List<Item> dependentsOf(String uid) {
         return of(uid).stream().map(items::get).filter(Objects::nonNull).toList();
     }
@@ -138,14 +138,14 @@ final class Graph {
         return items.size();
     }
 
-    /** What needs a look in the graph as it is: where a new leader starts. */
+    /** Returns all outstanding work in the current graph, with which a new leader starts. */
     List<Work> everythingOpen() {
         List<Item> all;
         synchronized (this) {
             all = new ArrayList<>(items.values());
         }
         List<Work> work = new ArrayList<>();
-        for (Item item : all) { // informers wait for one object at most
+        for (Item item : all) { // locks per item, so informers are blocked only briefly
             Work open = open(item);
             if (open != null) {
                 work.add(open);

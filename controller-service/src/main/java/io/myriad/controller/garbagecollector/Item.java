@@ -8,34 +8,30 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.control.client.Discovery.ApiResource;
 
 /**
- * What the garbage collector knows of an object. Immutable.
+ * A node of the ownership graph: the metadata of one object. Immutable.
  *
- * @param resource what it is
  * @param namespace its namespace, or empty
- * @param name its name
- * @param uid its uid
- * @param resourceVersion its version
  * @param owners its owner references
- * @param deleting whether it is being deleted
- * @param foreground whether it has the finalizer that waits for dependents
- * @param orphan whether it has the finalizer that sets dependents free
+ * @param deleting whether it has a deletion timestamp
+ * @param foreground whether it has the {@code foregroundDeletion} finalizer
+ * @param orphan whether it has the {@code orphan} finalizer
  */
 record Item(ApiResource resource, String namespace, String name, String uid, String resourceVersion,
         List<OwnerReference> owners, boolean deleting, boolean foreground, boolean orphan) {
     static final String FOREGROUND_FINALIZER = "foregroundDeletion";
     static final String ORPHAN_FINALIZER = "orphan";
 
-    /** Whether it is being deleted and waits until its dependents are gone. */
+    /** Whether it is being deleted in the foreground, waiting for its dependents to be deleted. */
     boolean waitsForDependents() {
         return deleting && foreground;
     }
 
-    /** Whether it is being deleted and its dependents are to be set free. */
+    /** Whether it is being deleted and its dependents must be orphaned. */
     boolean setsDependentsFree() {
         return deleting && orphan;
     }
 
-    /** Its reference to the owner of this uid, or null. */
+    /** Returns its reference to the owner with this UID, or null. */
     @Nullable
     OwnerReference reference(String ownerUid) {
         for (OwnerReference owner : owners) {
@@ -46,7 +42,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
         return null;
     }
 
-    /** Whether a reference in {@code dependent} means this object: uids alone can be wrong or forged. */
+    /** Whether an owner reference of {@code dependent} identifies this object. A UID alone could be wrong or forged. */
     boolean isMeantBy(Item dependent, OwnerReference reference) {
         return uid.equals(reference.uid()) && name.equals(reference.name())
                 && resource.kind().kind().equals(reference.kind())
@@ -59,13 +55,13 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
         return slash < 0 ? "" : apiVersion.substring(0, slash);
     }
 
-    /** Whether an other version of this object has the same owners, and is as far with its deletion. */
+    /** Whether another version of this object has the same owners, deletion state and GC finalizers. */
     boolean isTiedLike(Item other) {
         return deleting == other.deleting && foreground == other.foreground && orphan == other.orphan
                 && owners.equals(other.owners);
     }
 
-    /** An object has one content in one version. */
+    /** UID and resource version determine the content. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Item item && uid.equals(item.uid) && resourceVersion.equals(item.resourceVersion);

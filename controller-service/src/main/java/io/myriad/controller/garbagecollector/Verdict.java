@@ -5,39 +5,40 @@ import java.util.List;
 
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 
-/** What is to become of an object, given what its owners are like. Pure. */
+/** The garbage collector's decision on an object, based on the state of its owners. */
 sealed interface Verdict {
-    /** How an owner is. */
+    /** The state of an owner. */
     enum OwnerState {
-        /** It is there. */
+        /** The owner exists. */
         SOLID,
-        /** Its kind is not served: it may be there again later, or the reference may be a mistake. */
+        /** The owner's kind is not served. It may come back, or the reference may be wrong. */
         UNKNOWN,
-        /** It does not exist. */
+        /** The owner does not exist: the reference is dangling. */
         ABSENT,
-        /** It is being deleted and waits for its dependents. */
+        /** The owner is being deleted in the foreground. */
         WAITING
     }
 
-    /** It stays as it is. */
+    /** Leave the object unchanged. */
     record Keep() implements Verdict {}
 
-    /** It stays, but some of its owners no longer count. */
+    /** Keep the object, but remove these owner references. */
     record DropOwners(List<String> uids) implements Verdict {}
 
     /**
-     * It goes.
+     * Delete the object.
      *
-     * @param propagation what becomes of its own dependents
-     * @param unblock whether its references must first stop blocking, because its owner and a dependent wait for each other
+     * @param propagation the propagation policy
+     * @param unblock whether to clear {@code blockOwnerDeletion} first, to break a possible cycle of foreground
+     *         deletions
      */
     record Delete(String propagation, boolean unblock) implements Verdict {}
 
     /**
-     * Decides.
+     * Decides whether to delete an object.
      *
-     * @param states the state of each of its owners, in order
-     * @param dependents its own dependents
+     * @param states the states of its owners, in the order of its owner references
+     * @param dependents its dependents
      */
     static Verdict of(Item item, List<OwnerState> states, List<Item> dependents) {
         if (item.owners().isEmpty()) {

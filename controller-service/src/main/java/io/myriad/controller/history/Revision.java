@@ -6,10 +6,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.model.CachedObject;
 
 /**
- * A pod template that a workload has or had.
+ * A current or past pod template of a workload.
  *
  * @param object the ControllerRevision
- * @param number its place in the order of use
+ * @param number its revision number
  */
 public record Revision(CachedObject object, long number) {
     static Revision of(CachedObject object) {
@@ -20,7 +20,7 @@ public record Revision(CachedObject object, long number) {
         return object.meta().name();
     }
 
-    /** The template, decoded at each call. */
+    /** Returns the pod template, which is decoded on every call. */
     public JsonNode template() {
         JsonNode template = object.tree().path("data").path("spec").path("template");
         if (template instanceof ObjectNode patch) {

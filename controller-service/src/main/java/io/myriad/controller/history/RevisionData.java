@@ -13,11 +13,11 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
- * What a ControllerRevision holds: a strategic merge patch that puts the template back, as {@code kubectl rollout undo}
- * sends it. Its bytes and its hash are upstream's, so that a StatefulSet's revisions have the same names there.
+ * The data of a ControllerRevision: a strategic merge patch that restores the template, as {@code kubectl rollout undo}
+ * applies it. Its bytes and hash match upstream's, so a StatefulSet's revisions get the same names.
  */
 final class RevisionData {
-    /** The field of a strategic merge patch that says how to merge. */
+    /** The directive field of a strategic merge patch. */
     static final String DIRECTIVE = "$patch";
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
@@ -26,7 +26,7 @@ final class RevisionData {
 
     private RevisionData() {}
 
-    /** The patch for a template, with sorted keys. */
+    /** Returns the patch for a template, with sorted keys. */
     static ObjectNode of(JsonNode template) {
         ObjectNode replacing = template.deepCopy().asObject().put(DIRECTIVE, "replace");
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -51,9 +51,9 @@ final class RevisionData {
     }
 
     /**
-     * FNV-1, 32 bits, over the patch and the count of collisions.
+     * Returns the 32-bit FNV-1 hash of the patch and the collision count.
      *
-     * @param collisions names that were taken, or null
+     * @param collisions the {@code collisionCount}, or null
      */
     static String hash(ObjectNode data, @Nullable Integer collisions) {
         int hash = fnv(FNV_OFFSET, JsonWriter.write(data));
@@ -71,7 +71,7 @@ final class RevisionData {
         return hash;
     }
 
-    /** The name of a revision. */
+    /** Returns the name of a ControllerRevision. */
     static String name(String owner, String hash) {
         return owner.substring(0, Math.min(PREFIX_CHARS_MAX, owner.length())) + "-" + hash;
     }

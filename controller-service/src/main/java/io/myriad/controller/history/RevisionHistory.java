@@ -32,9 +32,9 @@ import io.myriad.controller.model.Claims;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.pods.Ownership;
 
-/** Records the pod templates of the workloads of one kind. */
+/** Manages the ControllerRevisions of the workloads of one kind. */
 public final class RevisionHistory {
-    /** What was found for these versions of a workload's spec and revisions. */
+    /** The cached result for one generation of a workload and one version of its ControllerRevisions. */
     private record Known(long generation, List<CachedObject> objects, Revisions revisions) {}
 
     private final GroupVersionResource resource;
@@ -47,9 +47,9 @@ public final class RevisionHistory {
     /**
      * @param resource the workloads' resource
      * @param kind the workloads' kind
-     * @param hashLabel the label that gets the hash of the template
-     * @param writes remembers what is written
-     * @param changed hears of workloads whose revisions have changed
+     * @param hashLabel the label for the template hash
+     * @param writes records this controller's writes
+     * @param changed called with the key of a workload whose revisions have changed
      */
     public RevisionHistory(GroupVersionResource resource, String kind, String hashLabel, ControllerContext context,
             ConsistencyStore<ObjectKey> writes, Consumer<ObjectKey> changed) {
@@ -84,12 +84,12 @@ public final class RevisionHistory {
     }
 
     /**
-     * The revisions of a workload, the newest being that of its template now. Adopts those that nobody owns, and writes
-     * what is not recorded yet.
+     * Returns a workload's revisions, of which the newest has its current template. Adopts orphaned revisions, and
+     * creates or renumbers the current one if needed.
      *
      * @param tree the workload
-     * @param collisions how many names were taken, or null
-     * @return null when something had to be written: come back when it has been seen
+     * @param collisions its {@code collisionCount}, or null
+     * @return null after a write; sync again once the cache has observed it
      */
     public @Nullable Revisions of(CachedObject workload, ObjectNode tree, @Nullable Integer collisions) {
         ObjectKey key = workload.meta().key();
@@ -161,18 +161,18 @@ public final class RevisionHistory {
             if (!JsonValues.equal(client.get(path(key).named(name)).path("data"), data)) {
                 countCollision(key, tree, collisions);
             }
-            // Otherwise it is the former workload's of this name, which is about to go, or ours and not seen yet.
+            // Otherwise it belongs to a deleted workload of the same name, or is ours and not in the cache yet.
         }
     }
 
-    /** The name is taken by another template: the count makes another hash. */
+    /** Increments {@code collisionCount} after a name collision with another template, which changes the hash. */
     private void countCollision(ObjectKey key, ObjectNode tree, @Nullable Integer collisions) {
         ObjectNode counted = tree.deepCopy();
         counted.withObject("status").put("collisionCount", collisions == null ? 1 : collisions + 1);
         client.update(ApiPath.of(resource).in(key.namespace()).named(key.name()).sub("status"), counted);
     }
 
-    /** Deletes revisions that are not needed any more. */
+    /** Deletes the given revisions. */
     public void delete(List<Revision> revisions) {
         for (Revision one : revisions) {
             ApiErrors.ignoreNotFound(() -> client.delete(path(one.object().meta().key()).named(one.name()),
@@ -180,7 +180,7 @@ public final class RevisionHistory {
         }
     }
 
-    /** The workload is gone. */
+    /** Drops the cached state of a deleted workload. */
     public void forget(ObjectKey key) {
         known.remove(key);
     }

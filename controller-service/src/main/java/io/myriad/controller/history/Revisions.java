@@ -12,10 +12,10 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
- * The recorded templates of a workload, the oldest first. Pure.
+ * The revisions of a workload, oldest first.
  *
- * @param all all of them
- * @param same those that equal the workload's template now, of which the last counts
+ * @param all all revisions
+ * @param same those equal to the workload's current template, of which the last one is used
  */
 public record Revisions(List<Revision> all, List<Revision> same) {
     private static final Comparator<Revision> ORDER = Comparator.comparingLong(Revision::number)
@@ -27,18 +27,18 @@ public record Revisions(List<Revision> all, List<Revision> same) {
                 all.stream().filter(one -> PodTemplates.equal(one.template(), template)).toList());
     }
 
-    /** The revision of the workload's template now, or null when it is not recorded. */
+    /** Returns the revision of the current template, or null if there is none yet. */
     @Nullable
     Revision found() {
         return same.isEmpty() ? null : same.getLast();
     }
 
-    /** The revision of the workload's template now. */
+    /** Returns the revision of the current template. */
     public Revision newest() {
         return same.getLast();
     }
 
-    /** The revision of this name, or the newest when it is gone. */
+    /** Returns the named revision, or the newest if it no longer exists. */
     public Revision named(String name) {
         for (Revision one : all) {
             if (one.name().equals(name)) {
@@ -48,15 +48,15 @@ public record Revisions(List<Revision> all, List<Revision> same) {
         return newest();
     }
 
-    /** The number that the next revision gets. */
+    /** Returns the next revision number. */
     long next() {
         return all.isEmpty() ? 1 : all.getLast().number() + 1;
     }
 
     /**
-     * The oldest of those that nobody uses, as far as they are too many.
+     * Returns the oldest unused revisions beyond the history limit.
      *
-     * @param kept how many unused ones are kept
+     * @param kept the number of unused revisions to retain
      */
     public List<Revision> surplus(Predicate<Revision> used, int kept) {
         List<Revision> unused = new ArrayList<>(all);

@@ -1,4 +1,4 @@
-/** The pod templates that a StatefulSet or DaemonSet has had, kept as ControllerRevisions. */
+/** The template history of StatefulSets and DaemonSets, stored as ControllerRevisions. */
 @NullMarked
 package io.myriad.controller.history;
 

@@ -10,20 +10,23 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.controller.model.Pod;
 
 /**
- * Writes pods that have ended into a Job's status. A pod is counted in three steps, so that none is counted twice or lost
- * whenever the controller dies: its uid is written into the status, its finalizer is removed, and a counter takes the place
- * of the uid. Of indexes the status has a list, so that their uids are not needed. Pure.
+ * Accounts for finished pods in a Job's status. Each pod is counted in three steps, so that a controller crash can
+ * neither lose it nor count it twice: its UID is added to {@code uncountedTerminatedPods}, its finalizer is removed,
+ * and the UID is replaced by an increment of the counter. Completed indexes are listed in the status, so they need no
+ * UIDs.
  *
- * @param release pods whose finalizer can be removed when the status is written
- * @param complete whether these are all
- * @param actions how often each action of the failure policy was taken
+ * @param release the pods whose finalizer can be removed once the status is written
+ * @param complete whether all finished pods are included
+ * @param actions how often each action of the pod failure policy was applied
  */
 record Counting(List<Pod> release, boolean complete, Map<String, Integer> actions) {
-    /** The most pods that are written down at a time, which is about 20 KB of uids. */
+    /** Maximum number of uncounted terminated pods in the status, about 20 KB of UIDs. */
     private static final int UIDS_MAX = 500;
 
     /**
-     * @param ending whether the Job is being deleted: its pods may go whatever their state
+     * Updates the given status with the finished pods.
+     *
+     * @param ending whether the Job is being deleted, in which case finalizers are removed from pods in any state
      */
     static Counting into(JobStatus status, JobSpec spec, JobPods pods, Tally tally, @Nullable Outcome outcome,
             boolean ending) {

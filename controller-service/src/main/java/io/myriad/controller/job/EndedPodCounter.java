@@ -4,7 +4,10 @@ import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.model.Pod;
 
-/** Counts pods that have ended and are yet to be counted by a Job: their number shows whether Jobs keep up. */
+/**
+ * Tracks the number of finished pods that still have the Job tracking finalizer, which shows whether the controller
+ * keeps up.
+ */
 record EndedPodCounter(JobMetrics metrics) implements InformerHandler<Pod> {
     @Override
     public void added(ObjectKey key, Pod now, boolean initial) {

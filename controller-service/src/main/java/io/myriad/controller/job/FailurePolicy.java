@@ -9,16 +9,16 @@ import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 
 /**
- * What the failure of a pod means for its Job.
+ * A Job's pod failure policy.
  *
- * @param rules of which the first that matches decides
+ * @param rules the rules, of which the first match applies
  */
 record FailurePolicy(JsonNode rules) {
     /**
-     * What a failure means.
+     * The result of matching a failed pod against the policy.
      *
-     * @param action the action of the rule that matched, or empty
-     * @param message why the Job fails at once, or null when it does not
+     * @param action the action of the matching rule, or empty
+     * @param message the failure message if the Job must fail immediately, otherwise null
      */
     record Verdict(String action, @Nullable String message) {
         private static final Verdict COUNTED = new Verdict("", null);

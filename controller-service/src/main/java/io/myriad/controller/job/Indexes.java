@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A set of completion indexes as ranges, so that a million of them take little room. Immutable. */
+/** A set of completion indexes, stored as intervals so that large sets stay compact. Immutable. */
 final class Indexes {
     static final Indexes NONE = new Indexes(List.of());
 
@@ -16,7 +16,7 @@ final class Indexes {
         }
     }
 
-    /** Ascending, with a gap between any two. */
+    /** Sorted, and neither overlapping nor adjacent. */
     private final List<Range> ranges;
 
     private Indexes(List<Range> ranges) {
@@ -27,7 +27,7 @@ final class Indexes {
         return joined(new TreeSet<>(indexes).stream().map(index -> new Range(index, index)).toList());
     }
 
-    /** Reads text such as {@code 1,3-5,7}, up to the number of completions. Ignores ranges that are none. */
+    /** Parses text such as {@code 1,3-5,7}. Drops malformed intervals and indexes at or above {@code completions}. */
     static Indexes parse(String text, int completions) {
         List<Range> read = new ArrayList<>();
         for (String part : text.split(",")) {
@@ -89,7 +89,7 @@ final class Indexes {
         return low < ranges.size() && ranges.get(low).first <= index;
     }
 
-    /** How many indexes both sets have. */
+    /** Returns the size of the intersection with another set. */
     int common(Indexes others) {
         int common = 0;
         int mine = 0;
@@ -107,7 +107,7 @@ final class Indexes {
         return common;
     }
 
-    /** The first indexes below {@code completions} that are not in the set, {@code count} at most. */
+    /** Returns up to {@code count} of the lowest indexes below {@code completions} that are not in the set. */
     List<Integer> missing(int count, int completions) {
         List<Integer> missing = new ArrayList<>(Math.min(count, completions));
         int candidate = 0;
@@ -123,7 +123,7 @@ final class Indexes {
         return missing;
     }
 
-    /** As a Job's status has it: two neighbours are listed, more are a range. */
+    /** Formats the set as in a Job's status: two consecutive indexes are listed, three or more form an interval. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

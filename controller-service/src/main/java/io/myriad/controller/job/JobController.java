@@ -26,14 +26,16 @@ import io.myriad.controller.pods.OwnerWaker;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
-/** Runs the pods of Jobs, and says how they went. {@link JobSync} does the work on one. */
+/** Runs the pods of Jobs and reports their status. {@link JobSync} syncs a single Job. */
 public final class JobController implements Controller {
     private static final String OWN_NAME = "kubernetes.io/job-controller";
-    /** Pods that come and go are looked at together after this time. */
+    /** The delay for batching pod changes into one sync. */
     private static final long PODS_MILLIS = 100;
-    /** Pods change several times while they start, and all that their Job does about it is to count those that are ready. */
+    /**
+     * The longer batching delay for starting pods, which change several times but affect only the Job's ready count.
+     */
     private static final long READINESS_MILLIS = 1000;
-    /** A Job that a quota holds up starts within a minute when there is room. */
+    /** Caps the retry backoff, so that a Job blocked by a quota starts within a minute once there is room. */
     private static final WorkQueue.Retry RETRY = new WorkQueue.Retry(5, 60_000);
 
     private final Informer<CachedObject> jobs;
@@ -42,12 +44,12 @@ public final class JobController implements Controller {
     private final PodClaimer claimer;
     private final JobWriter writer;
     private final TrackedOrphans orphans;
-    /** By the Jobs' uids. */
     private final Informer<Pod> pods;
+    /** The state of each Job between syncs, by Job UID. */
     private final Map<String, JobMemory> memories = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /** @param workers how many Jobs are worked on at a time */
+    /** @param workers the number of Jobs synced concurrently */
     public JobController(int workers, ControllerContext context) {
         this.jobs = context.informers().jobs();
         this.metrics = new JobMetrics(context.registry());
@@ -85,7 +87,7 @@ public final class JobController implements Controller {
         return CompletableFuture.allOf(loop.stop(graceMillis), orphans.stop(graceMillis));
     }
 
-    /** The controller that manages the Job in place of this one, or empty. */
+    /** Returns the Job's {@code managedBy} if it names another controller, otherwise empty. */
     static String otherManager(JsonNode job) {
         String manager = job.path("spec").path("managedBy").asString("");
         return manager.equals(OWN_NAME) ? "" : manager;
@@ -104,7 +106,7 @@ public final class JobController implements Controller {
         @Override
         public void updated(ObjectKey key, CachedObject before, CachedObject now) {
             if (before.meta().generation() == now.meta().generation()) {
-                podsChanged(key); // most likely the status that was written after a change of pods
+                podsChanged(key); // most likely our own status update after a pod change
             } else {
                 loop.enqueue(key);
             }

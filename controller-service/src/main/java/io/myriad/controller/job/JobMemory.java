@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.control.informer.Informer;
 import io.myriad.controller.model.Pod;
 
-/** What the controller remembers of a Job between two rounds of work; used by one worker at a time. */
+/** The expectations and backoff state of a Job between syncs. Used by one worker at a time. */
 final class JobMemory {
-    /** Pods that were deleted, by uid, until the cache shows it. */
+    /** The UIDs of deleted pods whose deletion the cache has not observed yet. */
     final Set<String> deleted = new HashSet<>();
-    /** Pods whose finalizer was removed, by uid, until the cache shows it. */
+    /** The UIDs of pods whose finalizer removal the cache has not observed yet. */
     final Set<String> released = new HashSet<>();
-    /** The last round of work, in which pods may have been deleted or released. */
+    /** Marks the last sync that may have deleted pods or removed finalizers. */
     Informer.@Nullable Write lastRound;
     PodBackoff backoff = PodBackoff.NONE;
-    /** Whether it is certain which pods another replica has counted, before this one took over. */
+    /** Whether the pods already counted by a previous leader have been determined. */
     boolean confirmed;
 
-    /** Forgets what the cache shows by now; returns whether it shows all deletions. */
+    /** Drops the expectations that the cache has fulfilled. Returns whether it has observed all deletions. */
     boolean catchUp(List<Pod> pods, Informer<Pod> informer) {
         if (lastRound != null && informer.hasSeen(lastRound)) {
-            // What a later list does not show was undone by a restore of the store.
+            // A write that a later relist does not reflect was undone by a restore of the store.
             deleted.clear();
             released.clear();
         }

@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.Timer;
 /** The metrics of Jobs, with upstream's names and labels. */
 final class JobMetrics {
     private static final String PREFIX = "job_controller_";
-    /** 4 ms, twice as long each time. */
+    /** Exponential histogram buckets, starting at 4 ms. */
     private static final Duration[] SYNC_BOUNDS = IntStream.range(0, 15).mapToObj(i -> Duration.ofMillis(4L << i))
             .toArray(Duration[]::new);
 
@@ -22,7 +22,7 @@ final class JobMetrics {
     }
 
     /**
-     * Work on a Job has ended.
+     * Records a completed sync.
      *
      * @param action reconciling, tracking, pods_created or pods_deleted
      */
@@ -75,14 +75,14 @@ final class JobMetrics {
         count(name, text, failed, "reason", reason, "status", "failed");
     }
 
-    /** A pod that has ended got the finalizer, or lost it. */
+    /** Records that a terminated pod was observed with the tracking finalizer, or that the finalizer was removed. */
     void endedPodTracked(boolean tracked) {
         count("terminated_pods_tracking_finalizer",
                 "The number of terminated pods that have the finalizer batch.kubernetes.io/job-tracking", 1, "event",
                 tracked ? "add" : "delete");
     }
 
-    /** Work on a Job was put off, since the cache lacks what was written. */
+    /** Records a sync that was skipped because the cache was stale. */
     void stale() {
         count("stale_sync_skips", "Total number of Job syncs skipped due to a stale watch cache.", 1, "group", "",
                 "resource", "pods");

@@ -12,10 +12,10 @@ import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.PodWriter;
 
-/** Makes the pods of a Job. Pure. */
+/** Builds the pods of a Job. */
 final class JobPodTemplate {
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
-    /** The server appends five characters and keeps names as short as a label. */
+    /** The API server appends five characters and limits generated names to 63. */
     private static final int PREFIX_MAX = 58;
 
     private final ObjectReference job;
@@ -45,15 +45,15 @@ final class JobPodTemplate {
         }
     }
 
-    /** A pod without an index. */
+    /** Returns the pod of a non-indexed Job. */
     ObjectNode pod() {
         return pod;
     }
 
     /**
-     * The pod of an index.
+     * Returns the pod for a completion index.
      *
-     * @param replaced the failed pod whose place it takes, if each index has its own limit and this is not its first pod
+     * @param replaced the failed pod that it replaces if {@code backoffLimitPerIndex} is set, or null
      */
     ObjectNode pod(int index, @Nullable Pod replaced) {
         ObjectNode made = pod.deepCopy();
@@ -72,7 +72,7 @@ final class JobPodTemplate {
         return name.substring(0, Math.min(name.length(), PREFIX_MAX - suffix.length())) + suffix;
     }
 
-    /** The pod itself remembers how often its index has failed. */
+    /** Sets the annotations in which a pod carries the failure counts of its index. */
     private void countFailures(ObjectNode annotations, @Nullable Pod replaced) {
         JobPod last = replaced == null ? null : replaced.job();
         int failures = 0;

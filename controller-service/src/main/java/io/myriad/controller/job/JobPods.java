@@ -13,18 +13,16 @@ import java.util.function.Predicate;
 import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 
-/** The pods of a Job, and what has become of them. */
+/** The pods of a Job, classified by state. */
 final class JobPods {
     private final JobSpec spec;
-    /** By completion index, if they have one. */
+    /** All pods, sorted by completion index if the Job is indexed. */
     private final List<Pod> all;
     private final List<Pod> active;
-    /** Those that have their finalizer still. */
+    /** The UIDs of pods that still have the tracking finalizer. */
     private final Set<String> tracked = new HashSet<>();
 
-    /**
-     * @param released uids of pods whose finalizer was removed, though the cache may not show that yet
-     */
+    /** @param released the UIDs of pods whose finalizer was removed, even if the cache does not show that yet */
     JobPods(JobSpec spec, List<Pod> pods, Set<String> released) {
         this.spec = spec;
         this.all = new ArrayList<>(pods);
@@ -39,7 +37,7 @@ final class JobPods {
         }
     }
 
-    /** The completion index, or -1. */
+    /** Returns a pod's completion index, or -1. */
     static int index(Pod pod) {
         JobPod counted = pod.job();
         return counted == null ? -1 : counted.index();
@@ -61,7 +59,7 @@ final class JobPods {
         return pod.meta().terminating() && !pod.finished();
     }
 
-    /** How often containers of pods that have not ended were restarted. */
+    /** Returns the total container restarts of unfinished pods. */
     int restarts() {
         return all.stream().filter(pod -> !pod.finished()).map(Pod::job).filter(Objects::nonNull)
                 .mapToInt(JobPod::restarts).sum();
@@ -71,7 +69,10 @@ final class JobPods {
         return pod.phase().equals("Succeeded");
     }
 
-    /** Whether it has failed; a pod that is being deleted has, unless the Job wants to see its end first. */
+    /**
+     * Whether a pod counts as failed. A terminating pod does, unless the Job replaces pods only once they have
+     * terminated.
+     */
     boolean failed(Pod pod) {
         return pod.phase().equals("Failed") || !spec.awaitsTermination() && terminating(pod);
     }
@@ -80,33 +81,33 @@ final class JobPods {
         return tracked.contains(uid);
     }
 
-    /** The pod's finalizer was removed. */
+    /** Records that a pod's tracking finalizer was removed. */
     void released(Pod pod) {
         tracked.remove(pod.meta().uid());
     }
 
-    /** Whether the pod can count: an indexed Job ignores pods without a valid index. */
+    /** Whether a pod counts for the Job. An indexed Job ignores pods without a valid index. */
     boolean countable(Pod pod) {
         return !spec.indexed() || index(pod) >= 0 && index(pod) < spec.indexes();
     }
 
-    /** Those that have not been counted. */
+    /** Returns the pods that still have the tracking finalizer. */
     List<Pod> tracked() {
         return all.stream().filter(pod -> tracked.contains(pod.meta().uid())).toList();
     }
 
-    /** Those that have not been counted, could be, and are not among {@code known} uids. */
+    /** Returns the tracked, countable pods in the given state whose UIDs are not in {@code known}. */
     List<Pod> uncounted(Predicate<Pod> state, Set<String> known) {
         return tracked().stream()
                 .filter(pod -> countable(pod) && !known.contains(pod.meta().uid()) && state.test(pod)).toList();
     }
 
-    /** Indexes of pods in a state that have not been counted. */
+    /** Returns the completion indexes of uncounted pods in the given state. */
     Indexes indexes(Predicate<Pod> state) {
         return Indexes.of(uncounted(state, Set.of()).stream().map(JobPods::index).toList());
     }
 
-    /** Whether the pod's failure is the last that its index may have. */
+    /** Whether a pod's failure fails its index, by the pod failure policy or by {@code backoffLimitPerIndex}. */
     boolean failsIndex(Pod pod) {
         Integer limit = spec.indexBackoffLimit();
         JobPod counted = pod.job();
@@ -117,7 +118,7 @@ final class JobPods {
         return verdict.failsIndex() || !verdict.ignored() && counted.failures() >= limit;
     }
 
-    /** Indexes that have a pod, which need no other. */
+    /** Returns the indexes that already have a pod and need no new one. */
     Indexes occupied() {
         return Indexes.of(all.stream()
                 .filter(pod -> index(pod) >= 0 && (pod.active() || spec.awaitsTermination() && terminating(pod)))
@@ -125,8 +126,8 @@ final class JobPods {
     }
 
     /**
-     * The last failed pod of each index that waits for another pod. It stays until then, since only it tells how often the
-     * index has failed.
+     * Returns the last failed pod of each index that awaits a replacement. Its finalizer stays until then, since only
+     * this pod records the index's failure count.
      */
     Map<Integer, Pod> awaitingReplacement(Indexes ended) {
         Map<Integer, Pod> last = new HashMap<>();

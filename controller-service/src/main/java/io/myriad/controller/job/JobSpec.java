@@ -6,20 +6,20 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Timestamps;
 
 /**
- * What a Job asks for.
+ * The fields of a Job's spec that the controller uses.
  *
- * @param parallelism how many pods may run at a time
- * @param completions how many have to succeed; null when one success ends the work of all
- * @param indexed whether each completion has an index
- * @param backoffLimit how many pods may fail
- * @param indexBackoffLimit how often each index may fail, or null
- * @param failedIndexesMax how many indexes may fail, or null for all
- * @param deadlineSeconds how long the Job may run, or null for ever
- * @param suspended whether no pods are to run for now
- * @param restartsContainers whether containers that fail are restarted in their pod
- * @param awaitsTermination whether a pod is replaced only when it has ended, rather than when it begins to
- * @param failurePolicy what failed pods mean
- * @param successPolicy which completions suffice
+ * @param parallelism the maximum number of concurrent pods
+ * @param completions the required number of successful pods; null if any success completes the Job
+ * @param indexed whether the completion mode is Indexed
+ * @param backoffLimit the number of tolerated pod failures
+ * @param indexBackoffLimit {@code backoffLimitPerIndex}, or null
+ * @param failedIndexesMax {@code maxFailedIndexes}, or null for no limit
+ * @param deadlineSeconds {@code activeDeadlineSeconds}, or null for no deadline
+ * @param suspended whether the Job is suspended
+ * @param restartsContainers whether the restart policy is OnFailure
+ * @param awaitsTermination whether a pod is replaced only once it has failed, rather than when it starts terminating
+ * @param failurePolicy the pod failure policy
+ * @param successPolicy the success policy
  */
 record JobSpec(int parallelism, @Nullable Integer completions, boolean indexed, int backoffLimit,
         @Nullable Integer indexBackoffLimit, @Nullable Integer failedIndexesMax, @Nullable Long deadlineSeconds,
@@ -43,12 +43,12 @@ record JobSpec(int parallelism, @Nullable Integer completions, boolean indexed, 
         return spec.hasNonNull(field) ? spec.path(field).asInt(0) : null;
     }
 
-    /** The number of indexes; 0 when completions have none. */
+    /** Returns the number of completion indexes, or 0 for a non-indexed Job. */
     int indexes() {
         return indexed && completions != null ? completions : 0;
     }
 
-    /** The completion mode, as metrics have it. */
+    /** Returns the completion mode as a metric label value. */
     String mode() {
         return indexed ? "Indexed" : "NonIndexed";
     }

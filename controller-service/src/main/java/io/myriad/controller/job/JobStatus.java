@@ -14,14 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
-/** The status of a Job while it is worked on. */
+/** The mutable status of a Job during a sync. */
 final class JobStatus {
     private static final String UNCOUNTED = "uncountedTerminatedPods";
 
     private final ObjectNode tree;
-    /** Pods that have succeeded and are not in the count yet, by uid. */
+    /** The UIDs in {@code uncountedTerminatedPods.succeeded}. */
     final Set<String> succeededPods;
-    /** Pods that have failed and are not in the count yet, by uid. */
+    /** The UIDs in {@code uncountedTerminatedPods.failed}. */
     final Set<String> failedPods;
 
     JobStatus(JsonNode old) {
@@ -36,18 +36,18 @@ final class JobStatus {
         return uids;
     }
 
-    /** Whether a Job with this status has completed or failed, so that it needs no more work. */
+    /** Whether a Job with this status has completed or failed, and so needs no more syncs. */
     static boolean finished(JsonNode status) {
         return Conditions.isTrue(status, "Complete") || Conditions.isTrue(status, "Failed");
     }
 
-    /** The condition if it is true, or null. */
+    /** Returns the condition of a type if its status is True, otherwise null. */
     @Nullable
     ObjectNode trueCondition(String type) {
         return Conditions.isTrue(tree, type) ? Conditions.find(tree, type) : null;
     }
 
-    /** Sets a condition; returns whether that changed anything. One that never was true does not become false. */
+    /** Sets a condition and returns whether it changed. A missing condition is not added with status False. */
     boolean condition(String type, boolean value, String reason, String message, Instant now) {
         ObjectNode known = Conditions.find(tree, type);
         String text = value ? "True" : "False";
@@ -68,7 +68,7 @@ final class JobStatus {
         return tree.path(field).asInt(0);
     }
 
-    /** Zero is left out, as the server does. */
+    /** Sets a count. Zero is omitted, as in the API server's encoding. */
     void number(String field, int value) {
         if (value == 0) {
             tree.remove(field);
@@ -77,7 +77,7 @@ final class JobStatus {
         }
     }
 
-    /** The field where zero is not the same as nothing. */
+    /** Sets an optional count, for which zero differs from unset. */
     void optional(String field, int value) {
         tree.put(field, value);
     }
@@ -107,7 +107,7 @@ final class JobStatus {
         }
     }
 
-    /** Counts the pods that ended and have since lost their finalizer: no later work finds them again. */
+    /** Moves uncounted pods whose finalizer is gone into the counters. No later sync will count them again. */
     void settle(Predicate<String> tracked) {
         int succeeded = succeededPods.size();
         int failed = failedPods.size();
@@ -121,7 +121,7 @@ final class JobStatus {
         return succeededPods.isEmpty() && failedPods.isEmpty();
     }
 
-    /** The status as the server takes it. */
+    /** Returns the status in API format. */
     ObjectNode tree() {
         ObjectNode uncounted = tree.putObject(UNCOUNTED);
         write(uncounted, "succeeded", succeededPods);

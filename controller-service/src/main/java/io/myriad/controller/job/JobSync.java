@@ -13,7 +13,7 @@ import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 
-/** One round of work on a Job: creates or deletes pods, then counts those that have ended. */
+/** One sync of a Job: creates or deletes pods, then accounts for the finished ones. */
 final class JobSync {
     private final CachedObject job;
     private final ObjectNode tree;
@@ -26,7 +26,7 @@ final class JobSync {
     private String action = "reconciling";
 
     /**
-     * @param tree the whole Job, to be changed
+     * @param tree a mutable copy of the Job
      * @param owned the Job's pods
      */
     JobSync(CachedObject job, ObjectNode tree, List<Pod> owned, JobMemory memory, JobWriter writer) {
@@ -40,7 +40,7 @@ final class JobSync {
         this.now = writer.now();
     }
 
-    /** Returns when to come back, as a {@link Reconciler} does. */
+    /** Returns the requeue delay, as a {@link Reconciler} does. */
     long run() {
         long start = writer.context().nanoTime().getAsLong();
         boolean success = false;
@@ -101,7 +101,7 @@ final class JobSync {
         action = "tracking";
         if (!plan.delete().isEmpty()) {
             action = "pods_deleted";
-            writer.release(plan.delete(), pods, memory); // they neither succeed nor fail
+            writer.release(plan.delete(), pods, memory); // they count as neither succeeded nor failed
             delete(plan.delete());
         } else if (plan.create() > 0) {
             action = "pods_created";
@@ -146,7 +146,7 @@ final class JobSync {
             }
         } else if (status.condition("Suspended", false, "JobResumed", "Job resumed", now)) {
             writer.event(job, "Resumed", "Job resumed");
-            status.time("startTime", now); // its deadline is for the time that it runs
+            status.time("startTime", now); // suspended time does not count toward the active deadline
         }
     }
 

@@ -20,7 +20,7 @@ import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.PodWriter;
 
-/** Writes what work on a Job decides. */
+/** The API writes of a Job sync. */
 record JobWriter(ControllerContext context, PodWriter pods, EventRecorder recorder, ConsistencyStore<ObjectKey> writes,
         JobMetrics metrics) {
     Instant now() {
@@ -28,8 +28,8 @@ record JobWriter(ControllerContext context, PodWriter pods, EventRecorder record
     }
 
     /**
-     * Finds pods that the leader before this one has counted. The cache of pods may be behind that of Jobs when this replica
-     * takes over, and show a finalizer that is no longer there.
+     * Finds the pods that the previous leader already counted. After a failover the pod cache may lag behind the Job
+     * cache and show a finalizer that has been removed.
      */
     void confirm(CachedObject job, List<Pod> owned, JobMemory memory) {
         Informer<Pod> cache = context.informers().pods();
@@ -63,7 +63,7 @@ record JobWriter(ControllerContext context, PodWriter pods, EventRecorder record
         });
     }
 
-    /** Writes the status if it differs from the one that the Job has; from then on the Job has it. */
+    /** Updates the Job's status if it has changed, and stores the new status in {@code tree}. */
     void status(CachedObject job, ObjectNode tree, JobSpec spec, JobStatus status) {
         JsonNode before = tree.path("status");
         ObjectNode now = status.tree().deepCopy();

@@ -8,25 +8,26 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.controller.model.Pod;
 
 /**
- * How a Job ends. Its status says so twice: when it is decided, and when no pod is left.
+ * The result of a Job. It is reported by two conditions: an interim one when it is decided, and a terminal one when no
+ * pod is left running.
  *
- * @param success whether the Job has completed rather than failed
+ * @param success whether the Job completed rather than failed
  */
 record Outcome(boolean success, String reason, String message) {
     static final Outcome COMPLETE = new Outcome(true, "CompletionsReached",
             "Reached expected number of succeeded pods");
 
-    /** The condition from the decision on. */
+    /** Returns the type of the interim condition. */
     String decided() {
         return success ? "SuccessCriteriaMet" : "FailureTarget";
     }
 
-    /** The condition when all is over. */
+    /** Returns the type of the terminal condition. */
     String finished() {
         return success ? "Complete" : "Failed";
     }
 
-    /** What was decided before, or null. */
+    /** Returns the outcome recorded by an interim condition, or null. */
     static @Nullable Outcome decided(JobStatus status) {
         ObjectNode success = status.trueCondition("SuccessCriteriaMet");
         ObjectNode condition = success != null ? success : status.trueCondition("FailureTarget");
@@ -36,7 +37,7 @@ record Outcome(boolean success, String reason, String message) {
                         condition.path("message").asString(""));
     }
 
-    /** What the pods' ends and the time decide, or null while the Job goes on. */
+    /** Returns the outcome determined by the finished pods and the active deadline, or null if the Job continues. */
     static @Nullable Outcome of(JobSpec spec, JobPods pods, Tally tally, @Nullable Instant start, Instant now) {
         for (Pod pod : pods.tracked()) {
             String message = pods.failed(pod) ? spec.failurePolicy().judge(pod).message() : null;
@@ -67,7 +68,10 @@ record Outcome(boolean success, String reason, String message) {
         return rule < 0 ? null : new Outcome(true, "SuccessPolicy", "Matched rules at index " + rule);
     }
 
-    /** Containers that are restarted in their pod count like pods. */
+    /**
+     * Whether container restarts have reached the backoff limit, which applies to them with the restart policy
+     * OnFailure.
+     */
     private static boolean tooManyRestarts(JobSpec spec, JobPods pods) {
         if (!spec.restartsContainers()) {
             return false;
@@ -76,7 +80,7 @@ record Outcome(boolean success, String reason, String message) {
         return spec.backoffLimit() == 0 ? restarts > 0 : restarts >= spec.backoffLimit();
     }
 
-    /** Milliseconds until the Job has run too long: 0 when it has, -1 when it may run on. */
+    /** Returns the milliseconds until the active deadline: 0 if it has passed, -1 if none applies. */
     static long deadlineMillis(JobSpec spec, @Nullable Instant start, Instant now) {
         Long seconds = spec.deadlineSeconds();
         if (seconds == null || start == null || spec.suspended()) {

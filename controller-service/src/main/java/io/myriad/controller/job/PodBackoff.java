@@ -10,17 +10,17 @@ import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 
 /**
- * How long a Job waits before it replaces pods that failed: twice as long after each failure, until one succeeds.
+ * The exponential backoff before a Job replaces failed pods. A successful pod resets it.
  *
- * @param failures how many have failed since the last success
- * @param last when the last one failed, or null
+ * @param failures the number of failures since the last success
+ * @param last the time of the last failure, or null
  */
 record PodBackoff(int failures, @Nullable Instant last) {
     static final PodBackoff NONE = new PodBackoff(0, null);
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
-    /** After these pods have ended too. */
+    /** Returns the backoff updated with newly finished pods. */
     PodBackoff after(List<Pod> succeeded, List<Pod> failed) {
         Instant success = succeeded.stream().map(PodBackoff::ended).max(Instant::compareTo).orElse(null);
         List<Instant> times = failed.stream().map(PodBackoff::ended)
@@ -32,7 +32,7 @@ record PodBackoff(int failures, @Nullable Instant last) {
                 times.stream().max(Instant::compareTo).orElseThrow());
     }
 
-    /** Milliseconds until pods may be created; 0 for now. */
+    /** Returns the milliseconds until pods may be created, or 0 if they may be now. */
     long remainingMillis(Instant now) {
         if (failures == 0 || last == null) {
             return 0;
@@ -44,7 +44,7 @@ record PodBackoff(int failures, @Nullable Instant last) {
         return Math.max(0, Duration.between(now, last).toMillis() + Math.min(millis, LONGEST.toMillis()));
     }
 
-    /** The back-off of an index whose last pod was this one. */
+    /** Returns the backoff of an index, given its last failed pod. */
     static PodBackoff ofIndex(Pod last) {
         JobPod counted = last.job();
         return counted == null

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.controller.model.Pod;
 
 /**
- * Which pods a running Job needs, more or fewer. Pure.
+ * The pods that a running Job must create or delete.
  *
- * @param delete pods to delete; none are created then
- * @param create how many pods to create
- * @param indexes their completion indexes, if they have such
- * @param replaced the failed pods that they replace, by index, where each index has its own limit
- * @param waitMillis when to come back, because what failed is not to be replaced yet; 0 for no need
+ * @param delete the pods to delete; if there are any, none are created
+ * @param create the number of pods to create
+ * @param indexes their completion indexes, if the Job is indexed
+ * @param replaced the failed pods that they replace, by index, if {@code backoffLimitPerIndex} is set
+ * @param waitMillis the requeue delay if a backoff holds back a replacement, otherwise 0
  */
 record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer, Pod> replaced, long waitMillis) {
-    /** Pods created or deleted in one go at most, so that large Jobs do not hold up others. */
+    /** Maximum number of pods created or deleted in one sync, so that large Jobs do not starve others. */
     static final int BURST_MAX = 500;
 
     static PodPlan of(JobSpec spec, JobPods pods, Tally tally, PodBackoff backoff, Instant now) {
@@ -54,7 +54,10 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
         return new PodPlan(pods, 0, List.of(), Map.of(), 0);
     }
 
-    /** After the first success of a Job without completions its pods finish their work, and none is replaced. */
+    /**
+     * Returns the desired number of active pods. Once a Job without {@code completions} has a success, its pods finish
+     * and none is replaced.
+     */
     private static int wanted(JobSpec spec, Tally tally, int active) {
         Integer completions = spec.completions();
         if (completions == null) {
@@ -67,7 +70,7 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
         return tally.endedIndexes().plus(pods.occupied()).missing(count, spec.indexes());
     }
 
-    /** Each index waits by itself after its failures. */
+    /** Plans pods with a separate backoff for each index. */
     private static PodPlan ofIndexes(JobSpec spec, JobPods pods, Tally tally, int missing, Instant now) {
         Map<Integer, Pod> replaced = pods.awaitingReplacement(tally.endedIndexes());
         List<Integer> ready = new ArrayList<>();
@@ -84,7 +87,10 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
         return new PodPlan(List.of(), ready.size(), ready, replaced, wait == Long.MAX_VALUE ? 0 : wait);
     }
 
-    /** At least so many pods, and of an indexed Job all but one of each index, and those without a valid one. */
+    /**
+     * Returns at least {@code count} pods to delete. For an indexed Job these include all duplicates of an index and
+     * all pods without a valid index.
+     */
     private static List<Pod> surplus(JobSpec spec, List<Pod> active, int count) {
         List<Pod> ordered = active.stream().sorted(ORDER).toList();
         List<Pod> surplus = new ArrayList<>();
@@ -104,7 +110,7 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
         return surplus;
     }
 
-    /** Those that have come least far go first. */
+    /** The deletion order: pods that have made the least progress come first. */
     private static final Comparator<Pod> ORDER = Comparator
             .<Pod>comparingInt(pod -> pod.nodeName().isEmpty() ? 0 : 1)
             .thenComparingInt(pod -> List.of("Pending", "Unknown", "Running").indexOf(pod.phase()))

@@ -3,12 +3,12 @@ package io.myriad.controller.job;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Which completions of an indexed Job suffice.
+ * The success policy of an indexed Job.
  *
- * @param rules of which one has to match
+ * @param rules the rules, of which any one must be met
  */
 record SuccessPolicy(JsonNode rules) {
-    /** The index of the rule that is met, or -1. */
+    /** Returns the index of the first rule that is met, or -1. */
     int met(Indexes succeeded, int completions) {
         for (int i = 0; i < rules.size() && !succeeded.isEmpty(); i++) {
             if (met(rules.get(i), succeeded, completions)) {

@@ -5,14 +5,14 @@ import java.util.List;
 import io.myriad.controller.model.Pod;
 
 /**
- * How far a Job is, with the pods that have ended since its status was written.
+ * The progress of a Job, including the pods that finished since its status was written.
  *
- * @param newlySucceeded pods of which the status does not know
- * @param newlyFailed the same
- * @param succeeded all successes
- * @param failed all failures that count
- * @param succeededIndexes completed indexes, none without completion indexes
- * @param failedIndexes indexes that are given up
+ * @param newlySucceeded the succeeded pods that are not in the status yet
+ * @param newlyFailed the failed pods that are not in the status yet
+ * @param succeeded the total number of successes
+ * @param failed the total number of failures that are not ignored
+ * @param succeededIndexes the completed indexes; empty for a non-indexed Job
+ * @param failedIndexes the indexes that have failed permanently
  */
 record Tally(List<Pod> newlySucceeded, List<Pod> newlyFailed, int succeeded, int failed, Indexes succeededIndexes,
         Indexes failedIndexes) {
@@ -30,13 +30,13 @@ record Tally(List<Pod> newlySucceeded, List<Pod> newlyFailed, int succeeded, int
         return new Tally(succeeded, failed, done.size(), failures, done, lost);
     }
 
-    /** Whether the successes suffice; one does for a Job without completions. */
+    /** Whether enough pods have succeeded. One is enough for a Job without {@code completions}. */
     boolean completes(JobSpec spec) {
         Integer completions = spec.completions();
         return completions == null ? succeeded > 0 : succeeded >= completions;
     }
 
-    /** Indexes that need no more pods. */
+    /** Returns the succeeded and failed indexes, which need no more pods. */
     Indexes endedIndexes() {
         return succeededIndexes.plus(failedIndexes);
     }

@@ -21,7 +21,10 @@ import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.PodWriter;
 
-/** Removes the Jobs' finalizer from pods that no Job will count: they could not be deleted otherwise. */
+/**
+ * Removes the Job tracking finalizer from orphaned pods, which no Job will count and which could otherwise never be
+ * deleted.
+ */
 final class TrackedOrphans implements InformerHandler<Pod> {
     private final ControllerContext context;
     private final Informer<CachedObject> jobs;
@@ -60,7 +63,7 @@ final class TrackedOrphans implements InformerHandler<Pod> {
         }
     }
 
-    /** The Job has finished or is gone: looks for pods that it left. */
+    /** Enqueues the tracked pods of a finished or deleted Job. */
     void leftBy(CachedObject job) {
         for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_CONTROLLER, job.meta().uid())) {
             if (pod.tracked()) {
@@ -79,7 +82,7 @@ final class TrackedOrphans implements InformerHandler<Pod> {
         return pods.values().stream().filter(this::suspect).map(pod -> pod.meta().key()).toList();
     }
 
-    /** Whether the pod has the finalizer, and no Job that the cache knows. */
+    /** Whether a pod has the tracking finalizer but no owning Job in the cache. */
     private boolean suspect(Pod pod) {
         return pod.tracked() && (pod.meta().controller() == null || job(pod) == null);
     }
@@ -110,7 +113,7 @@ final class TrackedOrphans implements InformerHandler<Pod> {
             return !adoptable(pod);
         }
         if (!isJob(controller)) {
-            // Controllers of other projects use the finalizer themselves; the built-in ones know nothing of it.
+            // Third-party controllers may manage this finalizer themselves; the other built-in ones do not.
             return controller.apiVersion().equals("apps/v1") || controller.apiVersion().equals("v1");
         }
         CachedObject known = job(pod);
@@ -118,7 +121,7 @@ final class TrackedOrphans implements InformerHandler<Pod> {
         return job == null || JobStatus.finished(job.path("status")) && JobController.otherManager(job).isEmpty();
     }
 
-    /** Whether a Job is about to adopt the pod, and to count it. */
+    /** Whether a Job is about to adopt the pod and count it. */
     private boolean adoptable(Pod pod) {
         return !pod.meta().terminating() && jobs
                 .byIndex(ClusterInformers.WORKLOADS_BY_NAMESPACE, pod.meta().namespace()).stream()
@@ -126,12 +129,15 @@ final class TrackedOrphans implements InformerHandler<Pod> {
                         && counts(job.tree()));
     }
 
-    /** Whether this controller works on the Job, and has not finished. */
+    /** Whether the Job is unfinished and managed by this controller. */
     private static boolean counts(JsonNode job) {
         return !JobStatus.finished(job.path("status")) && JobController.otherManager(job).isEmpty();
     }
 
-    /** The cache of Jobs may be behind that of pods: to be sure that a Job is gone takes a question. */
+    /**
+     * Reads a pod's Job from the API server, since the Job cache may lag behind the pod cache. Returns null if it is
+     * gone.
+     */
     private @Nullable JsonNode fresh(Pod pod, OwnerReference controller) {
         JsonNode job = context.client()
                 .find(ApiPath.of(Resources.JOBS).in(pod.meta().namespace()).named(controller.name()));

@@ -1,4 +1,4 @@
-/** Runs the pods of Jobs to completion, and counts each once. */
+/** The Job controller: runs pods to completion and counts each exactly once. */
 @NullMarked
 package io.myriad.controller.job;
 

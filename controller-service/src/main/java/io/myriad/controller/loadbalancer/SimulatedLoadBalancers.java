@@ -23,12 +23,13 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Service;
 
 /**
- * Plays the part of a cloud's load balancers: each Service of type LoadBalancer gets an address of its own, and all
- * Ingresses share one. Those that have an address, or a class of their own, are left alone. Nothing listens there.
+ * Simulates a cloud provider's load balancers: each Service of type LoadBalancer gets its own address, and all
+ * Ingresses share one. Objects that already have an address or their own class are left alone. Nothing listens on these
+ * addresses.
  */
 public final class SimulatedLoadBalancers implements LoopController {
     private static final int WORKERS = 5;
-    /** The networks 198.18.0.0/15 and 2001:2::/48 are reserved for tests of network devices. */
+    /** The networks 198.18.0.0/15 and 2001:2::/48 are reserved for benchmarking. */
     private static final byte[] NETWORK_4 = {(byte) 198, 18};
     private static final byte[] NETWORK_6 = {0x20, 0x01, 0, 0x02, 0, 0};
     private static final String INGRESS_ADDRESS = "198.19.0.1";
@@ -85,7 +86,10 @@ public final class SimulatedLoadBalancers implements LoopController {
         ApiErrors.ignoreNotFound(() -> context.client().patch(path, PatchType.MERGE, patch));
     }
 
-    /** Cluster IPs are unique, and so are these in ranges up to /16: the network is another one, the rest the same. */
+    /**
+     * Derives a load balancer address from a cluster IP by replacing its network prefix. The result is unique for
+     * service CIDRs up to /16.
+     */
     static String addressFor(String clusterIp) {
         byte[] address = InetAddress.ofLiteral(clusterIp).getAddress();
         byte[] network = address.length == 4 ? NETWORK_4 : NETWORK_6;

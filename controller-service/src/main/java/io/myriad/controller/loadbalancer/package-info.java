@@ -1,4 +1,4 @@
-/** Addresses for Services of type LoadBalancer and for Ingresses, where no cloud gives them any. */
+/** Assigns addresses to LoadBalancer Services and Ingresses in clusters without a cloud provider. */
 @NullMarked
 package io.myriad.controller.loadbalancer;
 

@@ -3,20 +3,20 @@ package io.myriad.controller.loop;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 
-/** Errors of the API server that controllers expect. */
+/** Recognizes API errors that controllers expect. */
 public final class ApiErrors {
     private static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
 
     private ApiErrors() {}
 
-    /** Whether nothing can be created any more because the namespace is going away. */
+    /** Whether a create was rejected because the namespace is terminating. */
     public static boolean isNamespaceTerminating(RuntimeException e) {
         return e instanceof StatusException refused && refused.status().details() != null
                 && refused.status().details().causes().stream()
                         .anyMatch(cause -> cause.reason().equals(NAMESPACE_TERMINATING));
     }
 
-    /** Runs a write whose object may be gone, or another of the same name, by now: then there is nothing to do. */
+    /** Runs a write, ignoring errors that mean that its object was deleted or recreated with another UID. */
     public static void ignoreNotFound(Runnable write) {
         try {
             write.run();
@@ -30,7 +30,7 @@ public final class ApiErrors {
         }
     }
 
-    /** A precondition on the uid that failed, as opposed to one on the version. */
+    /** Whether the failed precondition is on the UID rather than the resource version. */
     private static boolean aboutUid(StatusException e) {
         return e.status().message().contains("UID") || e.status().message().contains("metadata.uid");
     }

@@ -15,13 +15,13 @@ import io.myriad.control.informer.Informer;
 public final class ConsistencyStore<K> {
     private final Map<K, Map<Informer<?>, Informer.Write>> writes = new ConcurrentHashMap<>();
 
-    /** The controller wrote, for this key, an object that the informer watches; the server answered with it. */
+    /** Records a write for a key. {@code answer} is the returned object, which the given informer watches. */
     public void wrote(K key, Informer<?> informer, ObjectNode answer) {
         long version;
         try {
             version = Long.parseLong(answer.path("metadata").path("resourceVersion").asString("0"));
         } catch (NumberFormatException e) {
-            return; // not an object, a Status: the next event will tell
+            return; // a Status instead of an object; the next watch event covers it
         }
         writes.compute(key, (any, known) -> {
             Map<Informer<?>, Informer.Write> versions = known == null ? new HashMap<>(2) : known;
@@ -30,7 +30,7 @@ public final class ConsistencyStore<K> {
         });
     }
 
-    /** Whether everything written for the key has been seen; forgets what has. */
+    /** Whether the informers have observed all writes for a key. Drops the observed ones. */
     public boolean seen(K key) {
         Map<Informer<?>, Informer.Write> left = writes.computeIfPresent(key, (any, versions) -> {
             versions.entrySet().removeIf(entry -> entry.getKey().hasSeen(entry.getValue()));
@@ -39,7 +39,7 @@ public final class ConsistencyStore<K> {
         return left == null;
     }
 
-    /** The key is gone. */
+    /** Drops the writes recorded for a deleted key. */
     public void forget(K key) {
         writes.remove(key);
     }

@@ -18,15 +18,16 @@ import io.myriad.control.queue.WorkQueue;
 import io.myriad.control.queue.Workers;
 
 /**
- * A work queue with its workers, as most controllers have it. It is created anew when this replica becomes the leader.
+ * A work queue and its workers, as most controllers use them. The queue is recreated when this replica becomes the
+ * leader.
  *
- * <p>It starts with the keys that needed work last, since the leader before may not have got to them. All other keys follow with
- * low priority, so that a standby need not remember every change.
+ * <p>It starts with the most recently enqueued keys, which the previous leader may not have processed. All other keys
+ * follow at low priority, so a standby need not remember every change.
  */
 public final class ControlLoop<K> implements Controller {
-    /** How many keys a standby remembers. */
+    /** Maximum number of recent keys that a standby remembers. */
     private static final int LATEST_MAX = 1_000;
-    /** How long it remembers them: longer than a cluster is without a leader. */
+    /** How long a standby remembers a key; longer than a failover takes. */
     private static final long LATEST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private record Latest<K>(K key, long nanos) {}
@@ -44,22 +45,24 @@ public final class ControlLoop<K> implements Controller {
     private @Nullable Workers<K> workers;
 
     /**
-     * @param context the context, whose name the work queue gets in logs and metrics
-     * @param workerCount how many keys are reconciled at a time
-     * @param everything the keys to begin with
+     * @param context the controller's context, whose name identifies the work queue in logs and metrics
+     * @param workerCount the number of keys reconciled concurrently
+     * @param everything supplies the initial keys
      */
     public ControlLoop(ControllerContext context, int workerCount, Supplier<? extends Collection<K>> everything,
             Reconciler<K> reconciler) {
         this(context, workerCount, WorkQueue.Retry.DEFAULT, everything, reconciler, (key, failure) -> {});
     }
 
-    /** A loop over the objects of an informer. One whose reconciliation fails unexpectedly gets an event. */
+    /**
+     * Creates a loop over an informer's objects. An unexpected reconcile error is recorded as an event on the object.
+     */
     public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
             Reconciler<ObjectKey> reconciler) {
         return over(objects, context, workerCount, WorkQueue.Retry.DEFAULT, reconciler);
     }
 
-    /** The same with its own delays after failures. */
+    /** Creates a loop over an informer's objects with a custom retry backoff. */
     public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
             WorkQueue.Retry retry,
             Reconciler<ObjectKey> reconciler) {
@@ -83,10 +86,10 @@ public final class ControlLoop<K> implements Controller {
         return name;
     }
 
-    /** Whether this replica leads, and works. */
+    /** Whether the workers are running, which is the case while this replica is the leader. */
     public boolean isRunning() { return queue != null; }
 
-    /** The key needs work. */
+    /** Enqueues a key. A standby only remembers it. */
     public void enqueue(K key) {
         WorkQueue<K> current = queue;
         if (current != null) {
@@ -96,7 +99,7 @@ public final class ControlLoop<K> implements Controller {
         }
     }
 
-    /** The key needs work after a while. */
+    /** Enqueues a key after a delay. A standby only remembers it. */
     public void enqueueAfter(K key, long delayMillis) {
         WorkQueue<K> current = queue;
         if (current != null) {
@@ -115,7 +118,7 @@ public final class ControlLoop<K> implements Controller {
         }
     }
 
-    /** A handler that puts each changed object's key into the loop's queue. */
+    /** Returns an event handler that enqueues the key of each changed object. */
     public static <T> InformerHandler<T> enqueueing(ControlLoop<ObjectKey> loop) {
         return InformerHandler.ofKey(loop::enqueue);
     }

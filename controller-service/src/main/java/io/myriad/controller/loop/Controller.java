@@ -7,25 +7,27 @@ import java.util.concurrent.CompletableFuture;
  * its replica is the leader.
  */
 public interface Controller {
-    /** Its name in flags, logs and metrics; upstream's. */
+    /** Returns the controller's upstream name, used in flags, logs and metrics. */
     String name();
 
     /**
-     * Gets ready to lead, where that takes more than the informers it asked for when it was made; these start afterwards.
+     * Performs any initialization beyond the informers requested in the constructor, which are started afterwards.
      *
-     * @return completes when it is ready
+     * @return a future that completes when the controller is ready to lead
      */
     default CompletableFuture<Void> prepare() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** This replica leads: begin to act on changes, and after the start on everything there is. Returns soon. */
+    /**
+     * Starts reconciling changes, and then all existing objects, when this replica becomes the leader. Returns quickly.
+     */
     void start();
 
     /**
-     * Stop acting. Work that is going on may finish in the time given.
+     * Stops reconciling. In-progress work may finish within the grace period.
      *
-     * @return completes when nothing is written any more
+     * @return a future that completes when the controller makes no more writes
      */
     CompletableFuture<Void> stop(long graceMillis);
 }

@@ -12,25 +12,25 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.controller.model.ClusterInformers;
 
 /**
- * What a controller is given.
+ * The dependencies of a controller.
  *
  * @param name the controller's name
- * @param client the API, fenced: it refuses to write when this replica does not lead
- * @param informers what the process watches
- * @param registry for metrics
- * @param clock for times that are written
- * @param nanoTime for delays
- * @param random for jitter
- * @param afterStart runs what may take long when this replica becomes the leader, after all controllers have started
+ * @param client the fenced API client, which rejects writes unless this replica is the leader
+ * @param informers the shared informers
+ * @param registry the metrics registry
+ * @param clock the wall clock for timestamps
+ * @param nanoTime the monotonic clock for delays
+ * @param random the source of jitter
+ * @param afterStart runs slow startup work once this replica has become the leader and all controllers have started
  */
 public record ControllerContext(String name, ApiClient client, ClusterInformers informers, MeterRegistry registry,
         InstantSource clock, LongSupplier nanoTime, RandomGenerator random, Executor afterStart) {
-    /** The same for a controller, or a part of one, with this name. */
+    /** Returns a copy for the controller, or part of a controller, with the given name. */
     public ControllerContext named(String newName) {
         return new ControllerContext(newName, client, informers, registry, clock, nanoTime, random, afterStart);
     }
 
-    /** A recorder of events, which name no instance, as upstream's. */
+    /** Returns an event recorder. As upstream, its events name no reporting instance. */
     public EventRecorder recorder(String component) {
         return new EventRecorder(client, EventRecorder.Api.CORE, component, "", clock, registry);
     }

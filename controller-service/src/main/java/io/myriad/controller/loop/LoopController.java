@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A controller with a single {@link ControlLoop}. */
 public interface LoopController extends Controller {
-    /** The loop; the same one each time. */
+    /** Returns the control loop, which is always the same instance. */
     ControlLoop<?> loop();
 
     @Override

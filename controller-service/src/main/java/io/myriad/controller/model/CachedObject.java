@@ -28,7 +28,7 @@ public final class CachedObject {
         return meta;
     }
 
-    /** Its {@code spec.selector}; selects nothing where it has none or a wrong one. */
+    /** Returns its {@code spec.selector}, which selects nothing if it is missing or invalid. */
     public LabelSelector selector() {
         return selector;
     }
@@ -37,12 +37,12 @@ public final class CachedObject {
         return source.finalizers();
     }
 
-    /** The whole object as a tree of the caller's own. */
+    /** Returns a mutable copy of the whole object. */
     public ObjectNode tree() {
         return source.copy();
     }
 
-    /** Names this object in events. */
+    /** Returns a reference to this object for events. */
     public ObjectReference reference() {
         return ObjectReference.of(source.apiVersion(), source.kind(), meta.namespace(), meta.name(), meta.uid(),
                 meta.resourceVersion());

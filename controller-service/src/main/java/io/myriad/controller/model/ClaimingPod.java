@@ -13,29 +13,29 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.control.events.ObjectReference;
 
 /**
- * The part of a pod that concerns ResourceClaims.
+ * The fields of a pod that concern ResourceClaims.
  *
  * @param terminating whether it is being deleted
- * @param done whether no container of it runs or ever will
- * @param scheduled whether it has a node
- * @param claims the claims that its spec names
- * @param more a claim that the scheduler has made for its extended resources, or empty
+ * @param done whether none of its containers is running or will run
+ * @param scheduled whether it is bound to a node
+ * @param claims its {@code spec.resourceClaims}
+ * @param more the claim that the scheduler created for its extended resources, or empty
  */
 public record ClaimingPod(ObjectReference reference, boolean terminating, boolean done, boolean scheduled,
         List<Claim> claims,
         String more) {
     /**
-     * A claim of the pod.
+     * An entry of a pod's {@code spec.resourceClaims}.
      *
-     * @param name how its containers call it
-     * @param template the ResourceClaimTemplate of which the object is made; empty if a user makes it
-     * @param object the name of the ResourceClaim; empty if there is none yet, null if none is needed
+     * @param name the name by which containers reference it
+     * @param template the ResourceClaimTemplate from which it is generated; empty for a user-created claim
+     * @param object the name of the ResourceClaim; empty if not yet generated, null if none is needed
      */
     public record Claim(String name, String template, @Nullable String object) {
         public boolean isGenerated() { return !template.isEmpty(); }
     }
 
-    /** Null for a pod that uses none. */
+    /** Returns null for a pod without resource claims. */
     public static @Nullable ClaimingPod of(ObjectView pod) {
         ObjectView spec = pod.at("spec");
         ObjectView status = pod.at("status");
@@ -73,7 +73,7 @@ public record ClaimingPod(ObjectReference reference, boolean terminating, boolea
         return reference.uid();
     }
 
-    /** The names of its ResourceClaims. */
+    /** Returns the names of the pod's ResourceClaims. */
     public Set<String> claimNames() {
         Set<String> names = new HashSet<>();
         claims.forEach(claim -> {

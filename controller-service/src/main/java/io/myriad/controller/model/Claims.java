@@ -9,20 +9,20 @@ import java.util.function.Predicate;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 
 /**
- * The objects that a controller owns, adopts and releases, like upstream's ControllerRefManager: it adopts objects
- * that match its selector and have no controller, and releases those that no longer match.
+ * The objects that a controller owns, adopts and releases, like upstream's ControllerRefManager: it adopts objects that
+ * match its selector and have no controller, and releases those that no longer match.
  *
- * @param owned controlled and matching
- * @param adoptable matching, controlled by nobody
- * @param released controlled, not matching
+ * @param owned objects that it controls and that match
+ * @param adoptable orphans that match
+ * @param released objects that it controls but that no longer match
  */
 public record Claims<T>(List<T> owned, List<T> adoptable, List<T> released) {
-    /** Sorts objects out by the owner's selector. */
+    /** Classifies candidates by the owner's selector. */
     public static <T> Claims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata) {
         return of(owner, candidates, metadata, any -> true);
     }
 
-    /** Sorts objects out by the owner's selector and another condition. */
+    /** Classifies candidates by the owner's selector and an additional filter. */
     public static <T> Claims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata,
             Predicate<T> suitable) {
         Claims<T> claims = new Claims<>(new ArrayList<>(candidates.size()), new ArrayList<>(), new ArrayList<>());

@@ -20,7 +20,7 @@ import io.myriad.control.informer.InformerSpec;
 
 /** The informers that controllers share. Controllers request them in their constructors, before the factory starts. */
 public final class ClusterInformers {
-    /** Finds pods by the uid of their controller; those without one under {@link #orphansOf}. */
+    /** Indexes pods by controller UID, and orphans by {@link #orphansOf}. */
     public static final Index<Pod> PODS_BY_CONTROLLER = new Index<>("controller", (key, pod) -> {
         String controller = pod.meta().controllerUid();
         return List.of(controller.isEmpty() ? orphansOf(key.namespace()) : controller);
@@ -28,22 +28,22 @@ public final class ClusterInformers {
     public static final Index<Pod> PODS_BY_NODE = new Index<>("node",
             (key, pod) -> pod.nodeName().isEmpty() ? List.of() : List.of(pod.nodeName()));
     public static final Index<Pod> PODS_BY_NAMESPACE = Index.byNamespace();
-    /** Finds pods by {@code namespace/name} of the claims that their volumes use. */
+    /** Indexes pods by {@code namespace/name} of their PersistentVolumeClaims. */
     public static final Index<Pod> PODS_BY_CLAIM = new Index<>("claim", (key, pod) -> pod.claims().isEmpty()
             ? List.of()
             : pod.claims().stream().map(use -> key.namespace() + "/" + use.claim()).toList());
-    /** Finds pods by {@code namespace/name} of their ResourceClaims. */
+    /** Indexes pods by {@code namespace/name} of their ResourceClaims. */
     public static final Index<Pod> PODS_BY_RESOURCE_CLAIM = new Index<>("resource-claim",
             (key, pod) -> pod.devices() == null
                     ? List.of()
                     : pod.devices().claimNames().stream().map(name -> key.namespace() + "/" + name).toList());
-    /** Finds pods by {@code namespace/name} of the templates of their ResourceClaims. */
+    /** Indexes pods by {@code namespace/name} of their ResourceClaimTemplates. */
     public static final Index<Pod> PODS_BY_RESOURCE_TEMPLATE = new Index<>("resource-template",
             (key, pod) -> pod.devices() == null
                     ? List.of()
                     : pod.devices().claims().stream().filter(ClaimingPod.Claim::isGenerated)
                             .map(claim -> key.namespace() + "/" + claim.template()).distinct().toList());
-    /** Finds workloads by the uid of their controller; those without one under {@link #orphansOf}. */
+    /** Indexes workloads by controller UID, and orphans by {@link #orphansOf}. */
     public static final Index<CachedObject> WORKLOADS_BY_CONTROLLER = new Index<>("controller", (key, workload) -> {
         String controller = workload.meta().controllerUid();
         return List.of(controller.isEmpty() ? orphansOf(key.namespace()) : controller);
@@ -51,7 +51,7 @@ public final class ClusterInformers {
     public static final Index<CachedObject> WORKLOADS_BY_NAMESPACE = Index.byNamespace();
 
     public static final Index<Service> SERVICES_BY_NAMESPACE = Index.byNamespace();
-    /** Finds EndpointSlices by {@code namespace/name} of the Service that their label names. */
+    /** Indexes EndpointSlices by {@code namespace/name} of the Service in their service-name label. */
     public static final Index<CachedObject> SLICES_BY_SERVICE = new Index<>("service", (key, slice) -> {
         String service = slice.meta().labels().get("kubernetes.io/service-name");
         return service == null ? List.of() : List.of(key.namespace() + "/" + service);
@@ -59,10 +59,10 @@ public final class ClusterInformers {
 
     public static final Index<CachedObject> BUDGETS_BY_NAMESPACE = Index.byNamespace();
 
-    /** Finds volumes that nobody has by the name of their class. */
+    /** Indexes unclaimed volumes by storage class name. */
     public static final Index<Volume> FREE_VOLUMES_BY_CLASS = new Index<>("class",
             (key, volume) -> volume.offer().isFree() ? List.of(volume.offer().className()) : List.of());
-    /** Finds volumes by {@code namespace/name} of the claim that they are bound to or reserved for. */
+    /** Indexes volumes by {@code namespace/name} of the claim in their {@code claimRef}. */
     public static final Index<Volume> VOLUMES_BY_CLAIM = new Index<>("claim",
             (key, volume) -> volume.claim() == null ? List.of() : List.of(volume.claim().toString()));
     public static final Index<Volume> VOLUMES_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
@@ -72,7 +72,7 @@ public final class ClusterInformers {
     public static final Index<VolumeClaim> CLAIMS_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
             (key, claim) -> claim.attributesClasses());
 
-    /** Finds claims that are not bound by the name of their class, which is empty for none. */
+    /** Indexes unbound claims by storage class name, which is empty if they have none. */
     public static final Index<VolumeClaim> UNBOUND_CLAIMS_BY_CLASS = new Index<>("class",
             (key, claim) -> claim.phase().equals("Bound")
                     ? List.of()
@@ -124,7 +124,7 @@ public final class ClusterInformers {
         this.factory = factory;
     }
 
-    /** Where the indexes by controller keep the objects of a namespace that nobody controls. */
+    /** Returns the key under which the controller indexes hold a namespace's orphans. */
     public static String orphansOf(String namespace) {
         return "orphans/" + namespace;
     }
@@ -217,27 +217,30 @@ public final class ClusterInformers {
         return factory.informer(volumeAttributesClasses);
     }
 
-    /** What the informer of pods would keep of this one. */
+    /** Converts a pod as the pod informer would. */
     public Pod read(ApiObject pod) {
         return podReader.extract(pod);
     }
 
-    /** An informer that one controller has for itself. */
+    /** Creates an informer for the use of a single controller. */
     public <T> Informer<T> own(InformerSpec<T> spec) {
         return factory.informer(spec);
     }
 
-    /** Whether some controller wants the whole objects of a resource: controllers that want a part of them share its watch. */
+    /**
+     * Whether some controller watches the full objects of a resource, in which case informers for partial objects share
+     * that watch.
+     */
     public boolean watchesWhole(GroupVersionResource resource) {
         return factory.watchesWhole(resource);
     }
 
-    /** Starts informers that were asked for after the others had been started. */
+    /** Starts the informers that were requested after the factory had started. */
     public void startNew() {
         factory.start();
     }
 
-    /** Ends an informer of {@link #own}. */
+    /** Stops an informer created by {@link #own}. */
     public void stop(Informer<?> informer) {
         factory.stop(informer);
     }
@@ -246,7 +249,7 @@ public final class ClusterInformers {
         return new CachedObject(metadata.read(object), LabelSelector.nothing(), object);
     }
 
-    /** Unlike a workload's, the empty selector of a budget selects every pod. */
+    /** Reads a PodDisruptionBudget. Unlike a workload's, its empty selector selects every pod. */
     private CachedObject budget(ApiObject object) {
         return new CachedObject(metadata.read(object), LabelSelector.of(object.tree().path("spec").get("selector")),
                 object);
@@ -266,7 +269,9 @@ public final class ClusterInformers {
                 .indexed(WORKLOADS_BY_CONTROLLER, WORKLOADS_BY_NAMESPACE);
     }
 
-    /** Most kinds have a label selector; ReplicationController and Service a plain map. */
+    /**
+     * Reads {@code spec.selector}: a label selector for most kinds, a plain map for ReplicationController and Service.
+     */
     private static LabelSelector selector(JsonNode spec) {
         JsonNode selector = spec.path("selector");
         try {
@@ -280,7 +285,7 @@ public final class ClusterInformers {
             selector.properties().forEach(entry -> labels.put(entry.getKey(), entry.getValue().asString("")));
             return LabelSelector.ofLabels(labels);
         } catch (IllegalArgumentException | StatusException e) {
-            return LabelSelector.nothing(); // validation lets none through
+            return LabelSelector.nothing(); // validation rejects invalid selectors
         }
     }
 }

@@ -12,7 +12,7 @@ import io.myriad.api.value.Timestamps;
 public final class Conditions {
     private Conditions() {}
 
-    /** The condition of a type, or null. */
+    /** Returns the condition of a type, or null. */
     public static @Nullable ObjectNode find(JsonNode status, String type) {
         for (JsonNode condition : status.path("conditions")) {
             if (condition instanceof ObjectNode found && found.path("type").asString("").equals(type)) {
@@ -22,7 +22,7 @@ public final class Conditions {
         return null;
     }
 
-    /** Whether there is a condition of a type, and its status is True. */
+    /** Whether the condition of a type exists and has status True. */
     public static boolean isTrue(JsonNode status, String type) {
         ObjectNode condition = find(status, type);
         return condition != null && condition.path("status").asString("").equals("True");
@@ -46,7 +46,7 @@ public final class Conditions {
     }
 
     /**
-     * Sets a condition where it stands, or adds it; its time changes with its status only.
+     * Updates a condition in place, or adds it. The transition time changes only with the status.
      *
      * @return the condition
      */
@@ -61,7 +61,7 @@ public final class Conditions {
         return condition.put("reason", reason).put("message", message);
     }
 
-    /** Puts a condition behind the others, in place of one of its type. */
+    /** Appends a condition, removing any existing one of the same type. */
     public static void put(ObjectNode status, ObjectNode condition) {
         remove(status, condition.path("type").asString(""));
         status.withArray("conditions").add(condition);

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 public final class IntOrPercent {
     private IntOrPercent() {}
 
-    /** The number, or the percentage of {@code total} rounded up or down; 0 for anything else. */
+    /** Returns the number, or the percentage of {@code total} rounded up or down; 0 for an invalid value. */
     public static int scaled(JsonNode value, int total, boolean up) {
         if (value.isNumber()) {
             return value.asInt(0);

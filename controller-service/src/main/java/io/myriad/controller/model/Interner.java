@@ -3,8 +3,8 @@ package io.myriad.controller.model;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives equal values one object: the pods of a ReplicaSet have the same labels, owners and tolerations. Starts anew when
- * it holds too many, so it is no leak; sharing is then only less good. Thread-safe.
+ * Deduplicates equal values, such as the labels, owners and tolerations of a ReplicaSet's pods. Its size is bounded;
+ * dropping entries only reduces sharing. Thread-safe.
  */
 public final class Interner<T> {
     private static final int VALUES_MAX = 100_000;

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Timestamps;
 
-/** Makes {@link JobPod}s of pods. Thread-safe. */
+/** Reads a {@link JobPod} from a pod. Thread-safe. */
 final class JobPodReader {
-    /** Pods that run have few different ones. */
+    /** Running pods have few distinct values, so those are interned. */
     private final Interner<JobPod> running = new Interner<>();
 
-    /** Returns null for pods that no Job counts. */
+    /** Returns null for a pod with neither the tracking finalizer nor a completion index. */
     @Nullable
     JobPod read(ObjectView pod) {
         ObjectView metadata = pod.at("metadata");
@@ -41,7 +41,7 @@ final class JobPodReader {
     private static int number(ObjectView metadata, String annotation, int fallback) {
         ObjectView value = metadata.at("annotations").at(annotation);
         if (!value.isPresent()) {
-            return fallback; // as of nearly all pods; exceptions would cost more than the rest
+            return fallback; // the common case, which must not pay for an exception
         }
         try {
             int number = Integer.parseInt(value.text());
@@ -80,7 +80,10 @@ final class JobPodReader {
         return new JobPod.Ending(time(pod, status), List.copyOf(exits), List.copyOf(conditions));
     }
 
-    /** Kubelets say when containers ended or when the pod ceased to be ready; a lost pod has only its deletion. */
+    /**
+     * Estimates a pod's finish time from its last container exit, else from when it became not ready, else from its
+     * deletion.
+     */
     private static Instant time(ObjectView pod, ObjectView status) {
         Instant time = lastExit(pod, status);
         for (ObjectView condition : status.at("conditions")) {
@@ -99,7 +102,7 @@ final class JobPodReader {
         return time != null ? time : creation != null ? creation : Instant.EPOCH;
     }
 
-    /** When the last container or sidecar ended; null when one has not. */
+    /** Returns when the last container or sidecar terminated, or null if one has not. */
     private static @Nullable Instant lastExit(ObjectView pod, ObjectView status) {
         Set<String> sidecars = new HashSet<>();
         for (ObjectView container : pod.at("spec").at("initContainers")) {

@@ -8,7 +8,7 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 
-/** Reads metadata out of objects' bytes; equal labels and owners are shared. Thread-safe. */
+/** Reads metadata from encoded objects, interning equal labels and owner references. Thread-safe. */
 final class MetaReader {
     private final Interner<Map<String, String>> labels = new Interner<>();
     private final Interner<List<OwnerReference>> owners = new Interner<>();

@@ -3,9 +3,8 @@ package io.myriad.controller.model;
 import java.util.List;
 
 /**
- * What controllers keep of a namespace.
+ * The cached fields of a Namespace.
  *
- * @param meta its metadata
  * @param active whether its phase is Active
  * @param finalizers its {@code spec.finalizers}
  */

@@ -9,23 +9,21 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.control.events.ObjectReference;
 
 /**
- * What controllers keep of a node.
+ * The cached fields of a Node.
  *
- * @param meta its metadata
  * @param unschedulable whether it is cordoned
- * @param taints its taints
  * @param conditions its conditions by type
  */
 public record Node(ObjectMeta meta, boolean unschedulable, List<Taint> taints, Map<String, Condition> conditions) {
     /**
-     * A condition.
+     * A node condition.
      *
      * @param status True, False or Unknown
-     * @param heartbeat when the kubelet last said so, or null
+     * @param heartbeat its {@code lastHeartbeatTime}, or null
      */
     public record Condition(String status, @Nullable Instant heartbeat) {}
 
-    /** The status of its condition Ready, or empty when nobody has said. */
+    /** Returns the status of the Ready condition, or empty if the node has none. */
     public String ready() {
         Condition condition = conditions.get("Ready");
         return condition == null ? "" : condition.status();
@@ -33,14 +31,14 @@ public record Node(ObjectMeta meta, boolean unschedulable, List<Taint> taints, M
 
     public boolean isReady() { return ready().equals("True"); }
 
-    /** Region and zone as one text, for grouping. */
+    /** Returns the zone key, which combines region and zone; empty if the node has neither label. */
     public String zone() {
         String zone = meta.labels().getOrDefault("topology.kubernetes.io/zone", "");
         String region = meta.labels().getOrDefault("topology.kubernetes.io/region", "");
         return zone.isEmpty() && region.isEmpty() ? "" : region + ":" + zone;
     }
 
-    /** Names this node in events. */
+    /** Returns a reference to this node for events. */
     public ObjectReference reference() {
         return ObjectReference.of("v1", "Node", "", meta.name(), meta.uid(), "");
     }

@@ -11,7 +11,7 @@ import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
 
-/** Makes {@link Node}s of objects. Thread-safe. */
+/** Converts API objects to {@link Node}s. Thread-safe. */
 final class NodeReader implements Extractor<Node> {
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
 

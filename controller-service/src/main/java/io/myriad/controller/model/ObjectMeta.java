@@ -10,16 +10,11 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * What controllers keep of an object's metadata.
+ * The cached fields of an object's metadata.
  *
  * @param namespace the namespace, or empty
- * @param name the name
- * @param uid the uid
- * @param resourceVersion the version
- * @param generation the generation of its spec
- * @param created when it was created
- * @param deleted when it is or was to be gone, or null when it is not being deleted
- * @param labels the labels
+ * @param created the creation timestamp
+ * @param deleted the deletion timestamp, or null
  * @param owners the owner references
  */
 public record ObjectMeta(String namespace, String name, String uid, String resourceVersion, long generation,
@@ -28,12 +23,12 @@ public record ObjectMeta(String namespace, String name, String uid, String resou
         return new ObjectKey(namespace, name);
     }
 
-    /** Whether it is being deleted. */
+    /** Whether the object has a deletion timestamp. */
     public boolean terminating() {
         return deleted != null;
     }
 
-    /** The owner that controls it, or null. */
+    /** Returns the controller reference, or null. */
     public @Nullable OwnerReference controller() {
         for (OwnerReference owner : owners) {
             if (owner.controller()) {
@@ -43,13 +38,13 @@ public record ObjectMeta(String namespace, String name, String uid, String resou
         return null;
     }
 
-    /** The uid of the owner that controls it, or empty. */
+    /** Returns the UID in the controller reference, or empty. */
     public String controllerUid() {
         OwnerReference controller = controller();
         return controller == null ? "" : controller.uid();
     }
 
-    /** Whether it is the same version of the same object. */
+    /** Whether both have the same UID and resource version. */
     boolean sameVersion(ObjectMeta other) {
         return uid.equals(other.uid) && resourceVersion.equals(other.resourceVersion);
     }

@@ -18,17 +18,17 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
 
-/** Makes {@link Pod}s of objects. Thread-safe. */
+/** Converts API objects to {@link Pod}s. Thread-safe. */
 public final class PodReader implements Extractor<Pod> {
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
-    /** What {@link Template} is made of. */
+    /** The fields from which {@link Template} is read. */
     private static final FieldMask TEMPLATE = new FieldMask(POD, List.of("spec.tolerations", "spec.containers.ports",
             "spec.containers.restartPolicy", "spec.initContainers.ports", "spec.initContainers.restartPolicy"),
             Map.of());
 
-    /** What the pods of a controller have in common. */
+    /** The fields that the pods of one controller share. */
     private record Template(List<Pod.Port> ports, List<Toleration> tolerations) {
         static Template of(JsonNode pod) {
             ObjectView spec = ObjectView.of(pod).at("spec");
@@ -90,7 +90,7 @@ public final class PodReader implements Extractor<Pod> {
         return List.copyOf(claims);
     }
 
-    /** The node that a pod's affinity names, as that of a DaemonSet's pod does; empty without. */
+    /** Returns the single node that a pod's affinity requires, as for DaemonSet pods; otherwise empty. */
     private static String soleNode(ObjectView spec) {
         for (ObjectView term : spec.at("affinity").at("nodeAffinity")
                 .at("requiredDuringSchedulingIgnoredDuringExecution").at("nodeSelectorTerms")) {
@@ -149,7 +149,7 @@ public final class PodReader implements Extractor<Pod> {
                 spec.at("hostNetwork").flag(false), ports);
     }
 
-    /** The named ports of the containers that stay. */
+    /** Returns the named ports of regular containers and sidecars. */
     private static List<Pod.Port> ports(ObjectView spec) {
         List<Pod.Port> ports = new ArrayList<>();
         for (String kind : List.of("containers", "initContainers")) {
@@ -171,7 +171,7 @@ public final class PodReader implements Extractor<Pod> {
         return List.copyOf(ports);
     }
 
-    /** The tolerations in the spec of a pod. */
+    /** Reads the tolerations from a pod's spec. */
     public static List<Toleration> tolerations(ObjectView spec) {
         List<Toleration> tolerations = new ArrayList<>(2);
         spec.at("tolerations").forEach(one -> tolerations.add(Toleration.of(one)));

@@ -9,15 +9,16 @@ import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * Wakes the Services that a pod's change concerns: those that select it now, and those that did before.
+ * Enqueues the Services affected by a pod change: those that select it now and those that did before.
  *
- * <p>While few pods change, Services are woken at once, so that their endpoints are written before a Deployment reports its
- * pods as ready. In a burst, the changes of {@value #BATCH_MILLIS} ms are gathered, since each sync reads all pods of a namespace.
+ * <p>While few pods change, Services are enqueued immediately, so that their endpoints are written before a Deployment
+ * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync reads
+ * all pods of a namespace.
  */
 public final class PodServices implements InformerHandler<Pod> {
-    /** How long changes are gathered in a burst. */
+    /** The batching delay during a burst. */
     public static final long BATCH_MILLIS = 100;
-    /** More changes than this within the time of a batch are a burst. */
+    /** More changes than this within one batch period count as a burst. */
     static final int BURST_CHANGES = 20;
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(BATCH_MILLIS);
 
@@ -28,9 +29,7 @@ public final class PodServices implements InformerHandler<Pod> {
     private int changes;
     private boolean afterBurst;
 
-    /**
-     * @param wake hears the keys of Services, some of them more than once, with the delay in milliseconds
-     */
+    /** @param wake receives Service keys, possibly repeatedly, with the delay in milliseconds */
     public PodServices(Informer<Service> services, LongSupplier nanoTime, ObjLongConsumer<ObjectKey> wake) {
         this.services = services;
         this.nanoTime = nanoTime;
@@ -74,7 +73,7 @@ public final class PodServices implements InformerHandler<Pod> {
         }
     }
 
-    /** Counts a change. */
+    /** Counts a change and returns the delay for it. */
     long nextDelayMillis() {
         long now = nanoTime.getAsLong();
         if (now - windowNanos >= BATCH_NANOS) {

@@ -6,11 +6,11 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
-/** Label selectors as upstream prints them in messages. */
+/** Formats label selectors as upstream does in messages. */
 public final class PrintedSelector {
     private PrintedSelector() {}
 
-    /** The selector, an API object, as text. */
+    /** Formats a LabelSelector object. */
     public static String of(JsonNode selector) {
         if (!selector.isObject()) {
             return "nil";

@@ -6,26 +6,24 @@ import java.util.Map;
 import io.myriad.control.events.ObjectReference;
 
 /**
- * What controllers keep of a service.
+ * The cached fields of a Service.
  *
- * @param meta its metadata
- * @param selector the labels of its pods; empty when its endpoints are somebody else's business
+ * @param selector its pod selector; empty if its endpoints are managed externally
  * @param headless whether it has no cluster IP
- * @param families IPv4, IPv6 or both, the primary one first
- * @param publishNotReady whether pods that are not ready count as ready
- * @param ports its ports
+ * @param families IPv4, IPv6 or both, primary first
+ * @param publishNotReady its {@code publishNotReadyAddresses}
  * @param trafficDistribution its {@code spec.trafficDistribution}, or empty
- * @param unbalancedAddress its cluster IP while it waits for a load balancer, otherwise empty
+ * @param unbalancedAddress its cluster IP while it waits for a load balancer address, otherwise empty
  */
 public record Service(ObjectMeta meta, Map<String, String> selector, boolean headless, List<String> families,
         boolean publishNotReady, List<Port> ports, String trafficDistribution, String unbalancedAddress) {
     /**
-     * A port.
+     * A Service port.
      *
-     * @param target the port of the pod: a number, or the name of a container's port
+     * @param target the target port: a number, or the name of a container port
      */
     public record Port(String name, String protocol, String appProtocol, String target) {
-        /** The number of the port in this pod, 0 when the pod has none of that name. */
+        /** Resolves the target port for a pod. Returns 0 if the pod has no port of that name. */
         public int number(Pod pod) {
             if (!target.isEmpty() && target.chars().allMatch(c -> c >= '0' && c <= '9')) {
                 return Integer.parseInt(target);
@@ -39,7 +37,7 @@ public record Service(ObjectMeta meta, Map<String, String> selector, boolean hea
         }
     }
 
-    /** Whether its endpoints are pods with certain labels. */
+    /** Whether the Service has a selector. */
     public boolean selectsPods() {
         return !selector.isEmpty();
     }
@@ -48,7 +46,7 @@ public record Service(ObjectMeta meta, Map<String, String> selector, boolean hea
         return selectsPods() && pod.meta().labels().entrySet().containsAll(selector.entrySet());
     }
 
-    /** Names this service in events. */
+    /** Returns a reference to this Service for events. */
     public ObjectReference reference() {
         return ObjectReference.of("v1", "Service", meta.namespace(), meta.name(), meta.uid(), meta.resourceVersion());
     }

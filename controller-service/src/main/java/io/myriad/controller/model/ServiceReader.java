@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
 
-/** Makes {@link Service}s of objects. Thread-safe. */
+/** Converts API objects to {@link Service}s. Thread-safe. */
 final class ServiceReader implements Extractor<Service> {
     private final MetaReader metadata;
 

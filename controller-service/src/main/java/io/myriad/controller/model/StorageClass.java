@@ -1,12 +1,12 @@
 package io.myriad.controller.model;
 
 /**
- * What controllers keep of a StorageClass.
+ * The cached fields of a StorageClass.
  *
- * @param object the whole class
- * @param provisioner who makes its volumes
- * @param delayed whether its claims are bound when a pod that uses them is scheduled
- * @param isDefault whether claims without a class get this one
+ * @param object the whole object
+ * @param provisioner the name of its provisioner
+ * @param delayed whether its volume binding mode is WaitForFirstConsumer
+ * @param isDefault whether it is annotated as the default class
  */
 public record StorageClass(CachedObject object, String provisioner, boolean delayed, boolean isDefault) {
     public String name() {

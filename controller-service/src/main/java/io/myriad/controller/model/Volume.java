@@ -6,10 +6,10 @@ import io.myriad.api.volume.VolumeOffer;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * What controllers keep of a PersistentVolume.
+ * The cached fields of a PersistentVolume.
  *
- * @param object the whole volume
- * @param offer what it offers to claims
+ * @param object the whole object
+ * @param offer the properties by which it is matched to claims
  */
 public record Volume(CachedObject object, VolumeOffer offer) {
     public ObjectMeta meta() {
@@ -20,12 +20,12 @@ public record Volume(CachedObject object, VolumeOffer offer) {
         return offer.name();
     }
 
-    /** Its phase, such as {@code Available}. */
+    /** Returns its phase, such as {@code Available}. */
     public String phase() {
         return offer.phase();
     }
 
-    /** The claim it is bound to or reserved for, or null. */
+    /** Returns the claim that it is bound or pre-bound to, or null. */
     public @Nullable ObjectKey claim() {
         return offer.isClaimed() ? new ObjectKey(offer.claimNamespace(), offer.claimName()) : null;
     }

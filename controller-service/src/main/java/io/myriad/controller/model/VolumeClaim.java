@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.Quantity;
 
 /**
- * What controllers keep of a PersistentVolumeClaim.
+ * The cached fields of a PersistentVolumeClaim.
  *
- * @param object the whole claim
- * @param className the name of its StorageClass, empty for explicitly none, null when nothing was said
- * @param volumeName the volume it is bound to or wants, or empty
+ * @param object the whole object
+ * @param className its storage class name; empty for explicitly none, null if unset
+ * @param volumeName the volume that it is bound or pre-bound to, or empty
  * @param phase its phase, such as {@code Bound}
- * @param requested the size that is wanted
- * @param capacity the size that there is, 0 before it is bound
- * @param attributesClasses the VolumeAttributesClasses that it refers to
+ * @param requested its requested size
+ * @param capacity its actual size, or 0 before it is bound
+ * @param attributesClasses the VolumeAttributesClasses that it references
  */
 public record VolumeClaim(CachedObject object, @Nullable String className, String volumeName, String phase,
         Quantity requested, Quantity capacity, List<String> attributesClasses) {
@@ -23,12 +23,12 @@ public record VolumeClaim(CachedObject object, @Nullable String className, Strin
         return object.meta();
     }
 
-    /** Whether it is bound to a volume that is to become larger. */
+    /** Whether it is bound and requests more than its capacity, so that its volume needs expansion. */
     public boolean grows() {
         return phase.equals("Bound") && requested.compareTo(capacity) > 0;
     }
 
-    /** Whether it was made for an ephemeral volume of this pod. */
+    /** Whether the pod controls this claim, as it does for a generic ephemeral volume. */
     public boolean isOf(Pod pod) {
         return meta().controllerUid().equals(pod.meta().uid());
     }

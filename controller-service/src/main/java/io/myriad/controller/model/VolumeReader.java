@@ -11,7 +11,7 @@ import io.myriad.api.volume.StorageClassName;
 import io.myriad.api.volume.VolumeOffer;
 import io.myriad.control.client.ApiObject;
 
-/** Makes {@link Volume}s, {@link VolumeClaim}s and {@link StorageClass}es of objects. Thread-safe. */
+/** Converts API objects to {@link Volume}s, {@link VolumeClaim}s and {@link StorageClass}es. Thread-safe. */
 final class VolumeReader {
 
     private static final List<String> DEFAULT_ANNOTATIONS = List.of("storageclass.kubernetes.io/is-default-class",

@@ -1,4 +1,4 @@
-/** What the controllers' informers keep of API objects: small immutable values. */
+/** The small immutable representations of API objects that the controllers' informers cache. */
 @NullMarked
 package io.myriad.controller.model;
 

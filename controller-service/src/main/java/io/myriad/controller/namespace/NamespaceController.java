@@ -37,8 +37,8 @@ import io.myriad.controller.model.NamespaceInfo;
 import io.myriad.controller.model.Pod;
 
 /**
- * Deletes the content of terminating namespaces: pods first, then all other resources. It retries soon while objects
- * disappear, and with increasing delays otherwise.
+ * Deletes the content of terminating namespaces: pods first, then all other resources. It retries quickly while objects
+ * are disappearing, and backs off otherwise.
  */
 public final class NamespaceController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(NamespaceController.class);
@@ -47,7 +47,10 @@ public final class NamespaceController implements LoopController {
     private static final long DELAY_MAX_MILLIS = 15_000;
     private static final int DOUBLINGS_MAX = 6;
 
-    /** A namespace that is being emptied: since when, how often it was looked at in vain, and what was left. */
+    /**
+     * The deletion progress of a namespace: its start time, the number of attempts without progress, and the remaining
+     * objects.
+     */
     private record Progress(long startedNanos, int vain, int left) {}
 
     private final ControllerContext context;
@@ -57,9 +60,7 @@ public final class NamespaceController implements LoopController {
     private final Map<ObjectKey, Progress> progress = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many namespaces are worked on at a time
-     */
+    /** @param workers the number of namespaces synced concurrently */
     public NamespaceController(int workers, Discovery discovery, ControllerContext context) {
         this.context = context;
         this.discovery = discovery;
@@ -109,7 +110,7 @@ public final class NamespaceController implements LoopController {
         return Math.min(DELAY_MAX_MILLIS, FIRST_DELAY_MILLIS << vain);
     }
 
-    // ---- emptying -------------------------------------------------------------------------------------------
+    // ---- content deletion
 
     private NamespaceDeletionStatus empty(String namespace, long sinceNanos) {
         Discovery.Snapshot found = discovery.since(sinceNanos);
@@ -125,7 +126,7 @@ public final class NamespaceController implements LoopController {
                 others.add(resource);
             }
         }
-        // Whatever else is here may be needed by pods until they are gone: quotas, secrets, policies.
+        // Pods may need the other objects, such as quotas, secrets and policies, until they are gone.
         if (emptying.objectsLeft() == 0 && emptying.failures().isEmpty()) {
             empty(namespace, others, emptying);
         }
@@ -157,7 +158,7 @@ public final class NamespaceController implements LoopController {
         }
     }
 
-    /** Deletes all objects of a resource; gives those that are still there afterwards. */
+    /** Deletes all objects of a resource, and returns those that remain afterwards. */
     private CompletableFuture<List<ApiObject>> emptyAsync(ApiPath path, ApiResource resource) {
         return context.client().listAsync(path, Selection.METADATA, 1, "").thenCompose(some -> {
             if (some.items().isEmpty()) {
@@ -179,7 +180,7 @@ public final class NamespaceController implements LoopController {
                 .toArray(CompletableFuture[]::new));
     }
 
-    // ---- saying so ------------------------------------------------------------------------------------------
+    // ---- status
 
     private void report(ObjectKey key, NamespaceDeletionStatus emptying) {
         ApiErrors.ignoreNotFound(() -> {

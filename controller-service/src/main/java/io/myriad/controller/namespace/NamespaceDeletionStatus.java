@@ -13,13 +13,13 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
 /**
- * How far the emptying of a namespace has come, and the conditions that say so. Reasons and messages are those that people
- * know from {@code kubectl describe namespace}.
+ * The progress of deleting a namespace's content, and the conditions that report it. Reasons and messages match
+ * upstream's.
  *
- * @param undiscovered group versions of which it is not known what they serve
- * @param failures why content could not be deleted
- * @param remaining objects left, by resource and group ({@code pods.}, {@code deployments.apps})
- * @param finalizers objects held by each finalizer
+ * @param undiscovered the group versions for which discovery failed
+ * @param failures the errors from deleting content
+ * @param remaining the number of remaining objects by resource and group ({@code pods.}, {@code deployments.apps})
+ * @param finalizers the number of remaining objects by finalizer
  */
 record NamespaceDeletionStatus(List<String> undiscovered, List<String> failures, Map<String, Integer> remaining,
         Map<String, Integer> finalizers) {
@@ -31,12 +31,12 @@ record NamespaceDeletionStatus(List<String> undiscovered, List<String> failures,
         return remaining.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Whether the namespace may go. */
+    /** Whether all content is gone, so that the namespace can be finalized. */
     boolean done() {
         return undiscovered.isEmpty() && failures.isEmpty() && objectsLeft() == 0;
     }
 
-    /** Brings the conditions up to date; returns whether any has changed. */
+    /** Updates the conditions and returns whether any changed. */
     boolean report(ObjectNode status, Instant now) {
         boolean changed = set(status, "NamespaceDeletionDiscoveryFailure", !undiscovered.isEmpty(), "DiscoveryFailed",
                 "Discovery failed for some groups, " + undiscovered.size() + " failing: " + undiscovered,

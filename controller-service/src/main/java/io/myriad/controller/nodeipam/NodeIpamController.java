@@ -30,12 +30,12 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
-/** Gives nodes that have none a range of each address family for their pods. */
+/** Allocates a pod CIDR of each IP family to nodes that have none. */
 public final class NodeIpamController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(NodeIpamController.class);
     private static final int WORKERS = 30;
 
-    /** What is kept of a node. */
+    /** The cached fields of a node. */
     private record RangedNode(String uid, boolean terminating, List<String> ranges) {}
 
     private final ControllerContext context;
@@ -44,7 +44,7 @@ public final class NodeIpamController implements LoopController {
     private final Informer<RangedNode> nodes;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final ControlLoop<ObjectKey> loop;
-    /** By address family, as in the options; guarded by this. */
+    /** One CIDR set per IP family, in the order of the options. Guarded by this. */
     private List<NodeRanges> ranges = List.of();
 
     public NodeIpamController(NodeIpamOptions options, ControllerContext context) {
@@ -53,7 +53,7 @@ public final class NodeIpamController implements LoopController {
         this.events = context.recorder("cidrAllocator");
         this.nodes = context.informers().own(InformerSpec.of(Resources.NODES, NodeIpamController::read));
         this.loop = ControlLoop.over(nodes, context, WORKERS, this::reconcile);
-        // Upstream shows no other controller here.
+        // Upstream reports this metric for no other controller.
         context.registry().gauge("running_managed_controllers",
                 Tags.of("name", "nodeipam", "manager", "kube-controller-manager"), loop,
                 self -> self.isRunning() ? 1 : 0);
@@ -78,7 +78,7 @@ public final class NodeIpamController implements LoopController {
         return loop;
     }
 
-    /** Another replica may have led before: what is taken is read from the nodes. */
+    /** Rebuilds the allocated CIDRs from the nodes, since another replica may have been the leader before. */
     @Override
     public void start() {
         synchronized (this) {
@@ -101,13 +101,13 @@ public final class NodeIpamController implements LoopController {
                     continue;
                 }
             } catch (IllegalArgumentException invalid) {
-                // Said below.
+                // Logged below.
             }
             log.debug("Node {} has addresses from elsewhere: {}", node.name(), nodeRanges.get(i));
         }
     }
 
-    /** A part of each range, or nothing if one of them has none left. */
+    /** Allocates a CIDR from each cluster CIDR. Returns none if one of them is exhausted. */
     private synchronized List<String> take() {
         List<Cidr> taken = new ArrayList<>();
         for (NodeRanges one : ranges) {
@@ -147,7 +147,8 @@ public final class NodeIpamController implements LoopController {
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, nodes,
                     context.client().patch(ApiPath.of(Resources.NODES).named(key.name()), PatchType.STRATEGIC, patch)));
         } catch (StatusException refused) {
-            // A write whose fate is unknown keeps its addresses until the next start.
+            // Release only after a definite rejection. If the outcome is unknown, the CIDRs stay allocated until the
+            // next start.
             mark(key, taken, false);
             record(key, node, "CIDRAssignmentFailed");
             throw refused;

@@ -8,10 +8,10 @@ import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
- * From where nodes get addresses for their pods.
+ * The options for allocating pod CIDRs to nodes.
  *
- * @param clusters the ranges, one for each address family; empty: nodes get none from here
- * @param services addresses that pods must not have
+ * @param clusters the cluster CIDRs, one per IP family; empty if allocation is disabled
+ * @param services the service CIDRs, which are excluded from allocation
  */
 public record NodeIpamOptions(List<Cluster> clusters, List<Cidr> services) {
     private static final String RANGES = "--cluster-cidr";
@@ -19,9 +19,9 @@ public record NodeIpamOptions(List<Cluster> clusters, List<Cidr> services) {
     private static final int DIFFERENCE_MAX = 16;
 
     /**
-     * The addresses of all pods.
+     * A cluster CIDR.
      *
-     * @param nodePrefix the length of a node's prefix
+     * @param nodePrefix the mask size of each node's pod CIDR
      */
     record Cluster(Cidr range, int nodePrefix) {}
 

@@ -5,7 +5,10 @@ import java.util.Optional;
 
 import io.myriad.api.value.Cidr;
 
-/** Which parts of a cluster's range belong to nodes. A part that has become free is given away last. */
+/**
+ * Tracks which subnets of a cluster CIDR are allocated to nodes. Allocation is round-robin, so a released subnet is
+ * reused last.
+ */
 final class NodeRanges {
     private final NodeIpamOptions.Cluster cluster;
     private final int size;
@@ -17,7 +20,7 @@ final class NodeRanges {
         this.size = 1 << cluster.nodePrefix() - cluster.range().prefix();
     }
 
-    /** Takes a part that is free; empty if there is none. */
+    /** Allocates the next free subnet; empty if there is none. */
     Optional<Cidr> take() {
         int free = used.nextClearBit(next);
         if (free >= size) {
@@ -31,7 +34,7 @@ final class NodeRanges {
         return Optional.of(cluster.range().part(free, cluster.nodePrefix()));
     }
 
-    /** Marks all parts that a range touches. Returns false if it is outside. */
+    /** Marks all subnets that overlap a CIDR as allocated or free. Returns false if it is outside the cluster CIDR. */
     boolean mark(Cidr range, boolean taken) {
         if (!cluster.range().overlaps(range)) {
             return false;

@@ -1,4 +1,4 @@
-/** Gives each node a range of addresses for its pods. */
+/** The node IPAM controller: allocates pod CIDRs to nodes. */
 @NullMarked
 package io.myriad.controller.nodeipam;
 

@@ -4,17 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Spaces out the tainting of nodes, zone by zone: one node at a time, at the rate given. Thread-safe. */
+/** Rate-limits the NoExecute tainting of nodes per zone, with a burst of one. Thread-safe. */
 final class EvictionRateLimiter {
     private static final long LATER_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
     private final Map<String, Long> lastNanos = new HashMap<>();
 
     /**
-     * Asks to taint a node of a zone.
+     * Requests permission to taint a node in a zone.
      *
-     * @param perSecond the rate; 0 for not now
-     * @return 0 when it may be done now, else milliseconds until to ask again
+     * @param perSecond the zone's eviction rate; 0 suspends tainting
+     * @return 0 if the node may be tainted now, otherwise the milliseconds until the next attempt
      */
     synchronized long admit(String zone, double perSecond, long nowNanos) {
         if (perSecond <= 0) {

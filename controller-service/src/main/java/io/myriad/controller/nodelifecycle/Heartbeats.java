@@ -13,8 +13,8 @@ import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.model.Node;
 
 /**
- * Remembers when each node was last heard of, by this process's own clock: when its Lease was seen to be renewed or its
- * status to be posted. Kept on standby too, so that a new leader need not wait to know who is silent. Thread-safe.
+ * Tracks when each node's last heartbeat, a Lease renewal or a status update, was observed on this process's clock. A
+ * standby tracks them too, so a new leader knows at once which nodes are unresponsive. Thread-safe.
  */
 final class Heartbeats {
     private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
@@ -25,13 +25,14 @@ final class Heartbeats {
     private final long deafNanos;
     private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
     private volatile long awakeNanos;
-    /** When any node was heard of last. */
+    /** The time of the latest heartbeat from any node. */
     private volatile long newestNanos;
 
     /**
-     * @param asleepNanos how long after the last {@link #awake} this process counts as having stood still
-     * @param awayNanos how long an answer takes of a server that was away
-     * @param deafNanos after how long without a word from any node it is this process that hears nothing
+     * @param asleepNanos the gap between calls of {@link #awake} from which this process counts as having been
+     *         suspended
+     * @param awayNanos the response time from which the API server counts as having been unavailable
+     * @param deafNanos the time without any node's heartbeat from which this process counts as disconnected
      */
     Heartbeats(LongSupplier nanoTime, long asleepNanos, long awayNanos, long deafNanos) {
         this.nanoTime = nanoTime;
@@ -42,15 +43,15 @@ final class Heartbeats {
         this.newestNanos = awakeNanos;
     }
 
-    /** Nodes are judged from now on. */
+    /** Called when this replica starts monitoring node health. */
     void begin() {
         awakeNanos = nanoTime.getAsLong();
         listen(awakeNanos);
     }
 
     /**
-     * Notices when no node at all was heard of for long. A standby asks the server nothing, and learns only so that it was
-     * away; the first nodes to be heard of again must not make it believe that the others are lost.
+     * Restarts all grace periods after a long time without any heartbeat. A standby sends no requests, so this is its
+     * only sign of an API server outage; without it, the first nodes to resume would make all others look unhealthy.
      */
     private void listen(long now) {
         long silent = now - newestNanos;
@@ -63,8 +64,8 @@ final class Heartbeats {
     }
 
     /**
-     * To be called all the time while nodes are judged. A process that stood still, as on a laptop that slept, has not
-     * listened: everybody gets the full time again.
+     * Must be called regularly while nodes are monitored. If the process was suspended, as on a sleeping laptop, it
+     * missed heartbeats, so all grace periods restart.
      */
     void awake() {
         long now = nanoTime.getAsLong();
@@ -84,7 +85,7 @@ final class Heartbeats {
         heardNanos.put(node, now);
     }
 
-    /** Nanoseconds since the node was heard of; since now when it never was before. */
+    /** Returns the nanoseconds since a node's last heartbeat. For an unknown node, the time starts now. */
     long silentNanos(String node) {
         long now = nanoTime.getAsLong();
         if (now - awakeNanos >= asleepNanos) {
@@ -94,10 +95,10 @@ final class Heartbeats {
     }
 
     /**
-     * The server has answered this process, or has failed to. While it did not answer, it did not hear the nodes either:
-     * everybody gets the full time again.
+     * Records the outcome of an API request. An unavailable API server did not receive heartbeats either, so all grace
+     * periods restart.
      *
-     * @param askedNanos when it was asked
+     * @param askedNanos when the request was sent
      */
     void answered(long askedNanos, boolean success) {
         long waited = nanoTime.getAsLong() - askedNanos;
@@ -108,7 +109,7 @@ final class Heartbeats {
         }
     }
 
-    /** Everybody gets the full time again: after this process, or the network, was deaf. */
+    /** Restarts the grace period of all nodes, after a period in which heartbeats could not be observed. */
     void restart() {
         long now = nanoTime.getAsLong();
         heardNanos.replaceAll((node, heard) -> now);

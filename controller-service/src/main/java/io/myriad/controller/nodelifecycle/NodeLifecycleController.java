@@ -51,13 +51,13 @@ public final class NodeLifecycleController implements Controller {
     private static final String LEASE_NAMESPACE = "kube-node-lease";
     private static final String ALL = "";
     private static final int WORKERS = 16;
-    /** So many surveys in a row are missed only when this process stands still. */
+    /** Missing this many consecutive monitor periods means that the process was suspended. */
     private static final int MISSED_SURVEYS = 4;
-    /** Nodes whose grace periods end within so long are checked together: thousands of wakeups less. */
+    /** Nodes whose grace periods end within this window are checked together, which saves thousands of wake-ups. */
     private static final long CHECKS_TOGETHER_NANOS = 500_000_000;
     private static final List<String> KUBELET_CONDITIONS = List.of("Ready", "MemoryPressure", "DiskPressure",
             "PIDPressure");
-    /** Labels and their older names, which follow them. */
+    /** Maps stable labels to the deprecated beta labels that are kept in sync with them. */
     private static final Map<String, String> OLD_LABELS = Map.of("kubernetes.io/os", "beta.kubernetes.io/os",
             "kubernetes.io/arch", "beta.kubernetes.io/arch");
 
@@ -81,8 +81,8 @@ public final class NodeLifecycleController implements Controller {
         this.options = options;
         this.nodes = context.informers().nodes();
         this.pods = context.informers().pods();
-        // Only that it changed matters, so only the version is kept of a Lease. Asking for all namespaces' metadata
-        // shares the garbage collector's watch.
+        // Only changes matter, so only a Lease's resource version is cached. Watching metadata in all namespaces shares
+        // the garbage collector's watch.
         this.leases = context.informers().own(InformerSpec.<String>of(Resources.LEASES,
                 object -> object.namespace().equals(LEASE_NAMESPACE) ? object.resourceVersion() : null)
                 .select(Selection.METADATA));
@@ -124,7 +124,7 @@ public final class NodeLifecycleController implements Controller {
         return CompletableFuture.allOf(loop.stop(graceMillis), zoneLoop.stop(graceMillis));
     }
 
-    /** Every new leader tells which nodes it looks after, as upstream's does. */
+    /** Records a RegisteredNode event. As upstream, each new leader does so for every node. */
     private void registered(Node node) {
         recorder.record(Event.normal(node.reference(), "RegisteredNode",
                 "Node " + node.meta().name() + " event: Registered Node " + node.meta().name() + " in Controller"));
@@ -157,7 +157,7 @@ public final class NodeLifecycleController implements Controller {
         }
     }
 
-    /** A pod that becomes ready on a node that is not, because the kubelet's last word came late. */
+    /** Handles pods that become ready on a node that is not ready, due to a late status update from its kubelet. */
     private final class PodHandler implements InformerHandler<Pod> {
         @Override
         public void added(ObjectKey key, Pod now, boolean initial) {
@@ -179,7 +179,7 @@ public final class NodeLifecycleController implements Controller {
         }
     }
 
-    /** Looks at all nodes together, each monitor period. */
+    /** Recomputes the state of all zones, once per monitor period. */
     private long survey() {
         heartbeats.awake();
         Zones before = zones;
@@ -215,7 +215,7 @@ public final class NodeLifecycleController implements Controller {
                 return Reconciler.RETRY;
             }
             markUnknown(name, node);
-            return Reconciler.RETRY; // goes on when the informer has it
+            return Reconciler.RETRY; // continues once the informer has observed the write
         }
         long again = taint(name, node);
         if (!NodeTaints.lostKey(node).isEmpty()) {
@@ -226,7 +226,7 @@ public final class NodeLifecycleController implements Controller {
         return again == 0 ? quiet : quiet == 0 ? again : Math.min(again, quiet);
     }
 
-    /** In how many milliseconds to check a node whose grace period ends after the given time. */
+    /** Returns the delay in milliseconds for checking a node whose grace period ends after the given time. */
     private long untilCheck(long leftNanos) {
         long endNanos = context.nanoTime().getAsLong() + leftNanos;
         long laterNanos = CHECKS_TOGETHER_NANOS - Math.floorMod(endNanos, CHECKS_TOGETHER_NANOS);
@@ -243,7 +243,10 @@ public final class NodeLifecycleController implements Controller {
         return false;
     }
 
-    /** Whether the server has a newer Lease than we have seen: then it is us who are behind, not the node. */
+    /**
+     * Whether the API server has a newer Lease than the cache, which means that the watch is behind and the node is
+     * alive.
+     */
     private boolean leaseIsNewerAtServer(String name) {
         long askedNanos = context.nanoTime().getAsLong();
         boolean answered = false;
@@ -295,7 +298,10 @@ public final class NodeLifecycleController implements Controller {
         }
     }
 
-    /** Brings taints in line with conditions; returns when to come back because the pace did not allow it now. */
+    /**
+     * Reconciles a node's taints with its conditions. Returns the requeue delay if the eviction rate limit defers a
+     * taint.
+     */
     private long taint(String name, Node node) {
         boolean lost = !NodeTaints.lostKey(node).isEmpty();
         boolean noExecute = false;

@@ -8,13 +8,13 @@ import java.util.Set;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Taint;
 
-/** Which taints a node should have for its conditions. Pure. */
+/** Computes a node's taints from its conditions. */
 final class NodeTaints {
     static final String NOT_READY = "node.kubernetes.io/not-ready";
     static final String UNREACHABLE = "node.kubernetes.io/unreachable";
     private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
 
-    /** Condition and status, and the taint that goes with them. */
+    /** Maps a condition's type and status to a taint key. */
     private record Rule(String condition, String status, String key) {}
 
     private static final List<Rule> RULES = List.of(new Rule("Ready", "False", NOT_READY),
@@ -30,9 +30,9 @@ final class NodeTaints {
     private NodeTaints() {}
 
     /**
-     * The taints the node should have, others' included.
+     * Returns the node's desired taints, including those set by others.
      *
-     * @param noExecute whether a node that is not ready may be marked so that its pods go
+     * @param noExecute whether a node that is not ready may get the NoExecute taint
      */
     static List<Taint> wanted(Node node, boolean noExecute, Instant now) {
         List<Taint> wanted = new ArrayList<>();
@@ -64,8 +64,8 @@ final class NodeTaints {
     }
 
     /**
-     * Since when the node is marked as lost, for whichever of the two reasons: from one to the other, the time that its pods
-     * are given goes on.
+     * Returns when the node got its not-ready or unreachable NoExecute taint. Swapping one for the other keeps this
+     * time, so toleration periods continue.
      */
     private static Instant lostSince(Node node, Instant now) {
         for (Taint taint : node.taints()) {
@@ -87,7 +87,10 @@ final class NodeTaints {
         return found == null ? "" : found.status();
     }
 
-    /** The key of the NoExecute taint that says why the node is lost, or empty when it is ready or never spoke. */
+    /**
+     * Returns the key of the NoExecute taint for the node's Ready condition; empty if the node is ready or has never
+     * reported.
+     */
     static String lostKey(Node node) {
         return switch (node.ready()) {
             case "False" -> NOT_READY;
@@ -96,7 +99,7 @@ final class NodeTaints {
         };
     }
 
-    /** Whether it has been marked as lost already, for whichever reason. */
+    /** Whether the node already has the not-ready or unreachable NoExecute taint. */
     static boolean markedLost(Node node) {
         return node.taints().stream().anyMatch(NodeTaints::marksLost);
     }

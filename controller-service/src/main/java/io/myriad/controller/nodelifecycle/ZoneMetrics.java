@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Tags;
 
 import io.myriad.metrics.GaugeFamily;
 
-/** What zones are like, and how often nodes in them were emptied; with upstream's names. */
+/** Metrics on zone health and node evictions, with upstream's names. */
 final class ZoneMetrics {
     private static final String PREFIX = "node_collector_";
     private static final double PERCENT = 100;
@@ -33,7 +33,7 @@ final class ZoneMetrics {
             Tags tags = tags(zone);
             sizeRows.put(tags, ready + notReady);
             lostRows.put(tags, notReady);
-            registry.counter(PREFIX + "evictions_total", tags); // rates begin at 0
+            registry.counter(PREFIX + "evictions_total", tags); // register the counter, so that rates start from 0
             healthRows.put(tags, PERCENT * ready / (ready + notReady));
         });
         sizes.set(sizeRows);
@@ -41,12 +41,12 @@ final class ZoneMetrics {
         health.set(healthRows);
     }
 
-    /** A node was given the taint that makes its pods go. */
+    /** Counts a node that got a NoExecute taint. */
     void evicted(String zone) {
         registry.counter(PREFIX + "evictions_total", tags(zone)).increment();
     }
 
-    /** Upstream puts a character between region and zone that is in neither. */
+    /** Upstream separates region and zone with a NUL character, which neither can contain. */
     private static Tags tags(String zone) {
         return Tags.of("zone", zone.replace(":", ":\0:"));
     }

@@ -7,12 +7,12 @@ import java.util.Map;
 import io.myriad.controller.model.Node;
 
 /**
- * How disturbed each zone is, which decides how fast its nodes may be emptied. When a zone loses many nodes at once the
- * fault is more likely the network's than the nodes'; when every zone is lost, it is probably this process that is cut
- * off, and nothing is evicted at all. Rules and numbers are upstream's. Immutable.
+ * The disruption state of each zone, which determines its eviction rate. If many nodes of a zone fail at once, the
+ * network is the more likely cause. If all zones are fully disrupted, the control plane is probably partitioned, and
+ * evictions stop. Rules and thresholds match upstream's. Immutable.
  */
 final class Zones {
-    /** What a zone is like. */
+    /** The disruption state of a zone. */
     enum State {
         NORMAL, PARTIAL_DISRUPTION, FULL_DISRUPTION
     }
@@ -20,7 +20,7 @@ final class Zones {
     private record Zone(int ready, int notReady) {}
 
     private static final String EXCLUDED_LABEL = "node.kubernetes.io/exclude-disruption";
-    /** Fewer lost nodes than this are never a disruption. */
+    /** Minimum number of not-ready nodes for a partial disruption. */
     private static final int DISRUPTION_NODES_MIN = 3;
 
     private final Map<String, Zone> zones;
@@ -42,7 +42,7 @@ final class Zones {
         return new Zones(zones, options);
     }
 
-    /** Takes the counts of a zone's nodes. */
+    /** Receives the node counts of a zone. */
     interface Visitor {
         void zone(String name, int ready, int notReady);
     }
@@ -61,12 +61,12 @@ final class Zones {
         return many ? State.PARTIAL_DISRUPTION : State.NORMAL;
     }
 
-    /** Whether no node anywhere is ready. */
+    /** Whether all zones are fully disrupted: no node is ready. */
     boolean allLost() {
         return !zones.isEmpty() && zones.keySet().stream().allMatch(zone -> state(zone) == State.FULL_DISRUPTION);
     }
 
-    /** Nodes of a zone that may be tainted per second; 0 for none. */
+    /** Returns the number of nodes per second that may be tainted in a zone, or 0 if evictions are suspended. */
     double evictionsPerSecond(String zone) {
         return switch (state(zone)) {
             case NORMAL, FULL_DISRUPTION -> allLost() ? 0 : options.evictionRate();

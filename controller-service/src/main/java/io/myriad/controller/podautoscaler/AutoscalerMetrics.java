@@ -11,11 +11,11 @@ import io.micrometer.core.instrument.Timer;
 /** The metrics of autoscalers, with upstream's names, labels and buckets. */
 final class AutoscalerMetrics {
     private static final String PREFIX = "horizontal_pod_autoscaler_controller_";
-    /** From a millisecond, twice as long each time. */
+    /** Exponential histogram buckets, starting at 1 ms. */
     private static final Duration[] BOUNDS = IntStream.range(0, 15).mapToObj(i -> Duration.ofMillis(1L << i))
             .toArray(Duration[]::new);
 
-    /** Whose fault it is that there is no number of replicas. */
+    /** The {@code error} label: whether a failure is due to the autoscaler's spec or is internal. */
     enum Fault {
         NONE("none"), SPEC("spec"), INTERNAL("internal");
 
@@ -32,12 +32,12 @@ final class AutoscalerMetrics {
         this.registry = registry;
     }
 
-    /** An autoscaler was looked at, which changed the number of replicas by {@code difference}. */
+    /** Records a reconciliation that changed the replica count by {@code difference}. */
     void reconciled(int difference, Fault fault, long startNanos) {
         count("reconciliations_total", "reconciliation_duration_seconds", tags(difference, fault), startNanos);
     }
 
-    /** One of its metrics was evaluated, and asks for {@code difference} more replicas. */
+    /** Records the computation of one metric, which proposed {@code difference} additional replicas. */
     void computed(String metricType, int difference, Fault fault, long startNanos) {
         count("metric_computation_total", "metric_computation_duration_seconds",
                 tags(difference, fault).and("metric_type", metricType), startNanos);

@@ -21,20 +21,18 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
 
-/** Looks at each HorizontalPodAutoscaler in every period, and at once when its spec has changed. */
+/** Reconciles each HorizontalPodAutoscaler once per sync period, and immediately when its spec changes. */
 public final class HorizontalPodAutoscalerController implements LoopController {
     private final ControllerContext context;
     private final AutoscalerOptions options;
     private final Informer<CachedObject> autoscalers;
     private final ScalingRound.Tools tools;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    /** Lost with the leadership, as upstream: the next leader begins with the replicas that there are. */
+    /** Kept in memory only, as upstream: a new leader starts from the current replica counts. */
     private final Map<ObjectKey, ScalingHistory> histories = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many autoscalers are worked on at a time
-     */
+    /** @param workers the number of autoscalers synced concurrently */
     public HorizontalPodAutoscalerController(int workers, AutoscalerOptions options, Discovery discovery,
             ControllerContext context) {
         this.context = context;

@@ -13,29 +13,29 @@ import io.myriad.api.value.Quantity;
 import io.myriad.controller.model.PrintedSelector;
 import io.myriad.controller.podautoscaler.ReplicaCalculator.Proposal;
 
-/** Evaluates one metric after the other of an autoscaler's {@code spec.metrics}. */
+/** Evaluates the entries of an autoscaler's {@code spec.metrics}. */
 final class MetricEvaluator {
     private static final String MEMORY = "memory";
 
     /**
-     * What a metric asks for.
+     * The replica count that a metric proposes.
      *
-     * @param description names the metric in events
+     * @param description the metric's name in events
      * @param status its entry in {@code status.currentMetrics}
      */
     record Evaluation(int replicas, String description, ObjectNode status) {}
 
-    /** How one type of metrics is evaluated: {@code source} is the part of the metric that is named as its type. */
+    /** Evaluates one type of metric. {@code source} is the metric's type-specific field. */
     private interface Source {
         Evaluation evaluate(MetricEvaluator evaluator, JsonNode source) throws MetricException;
     }
 
     /**
-     * A type of metrics.
+     * A metric source type.
      *
-     * @param field names its part of the metric
-     * @param failure begins the errors
-     * @param failurePerPod the same where the target is an average
+     * @param field the name of its field in a metric spec
+     * @param failure the prefix of its error messages
+     * @param failurePerPod that prefix if the target is an average value
      */
     private record Type(String field, String failure, String failurePerPod, Source source) {}
 
@@ -62,8 +62,8 @@ final class MetricEvaluator {
     private final int observed;
 
     /**
-     * @param selector selects the workload's pods
-     * @param observed how many replicas the workload has, as opposed to how many it wants
+     * @param selector the selector of the target's pods
+     * @param observed the target's {@code status.replicas}
      */
     MetricEvaluator(MetricsClient metrics, ReplicaCalculator calculator, String namespace, String selector,
             int observed) {
@@ -74,12 +74,12 @@ final class MetricEvaluator {
         this.observed = observed;
     }
 
-    /** The reason of a condition or event that says that a metric could not be had. */
+    /** Returns the condition and event reason for a metric that could not be fetched. */
     static String failureReason(JsonNode metric) {
         return "FailedGet" + metric.path("type").asString("") + "Metric";
     }
 
-    /** Begins the message of an autoscaler's error because of a metric. */
+    /** Returns the prefix of the error message for a failed metric. */
     static String failure(JsonNode metric) {
         Type type = TYPES.get(metric.path("type").asString(""));
         if (type == null) {
@@ -179,7 +179,7 @@ final class MetricEvaluator {
         return valued(source, usage, description);
     }
 
-    /** A metric of something else than pods has a target for itself, or for each pod. */
+    /** Evaluates an Object or External metric, whose target is either a value or an average value per pod. */
     private Evaluation valued(JsonNode source, long usage, String description) throws MetricException {
         JsonNode target = source.path("target");
         if (target.has("averageValue")) {
@@ -217,7 +217,7 @@ final class MetricEvaluator {
         return Quantity.parse(quantity.asString("0")).milliValue();
     }
 
-    /** Whether metrics of something else than pods are among these: only they can wake a workload without pods. */
+    /** Whether there is an Object or External metric. Only those can scale a workload up from zero. */
     static boolean canWake(Iterable<JsonNode> metrics) {
         for (JsonNode metric : metrics) {
             if (List.of("Object", "External").contains(metric.path("type").asString(""))) {

@@ -1,6 +1,6 @@
 package io.myriad.controller.podautoscaler;
 
-/** A metric from which no number of replicas can be derived; the message says why, in upstream's words. */
+/** Thrown if no replica count can be computed from a metric. The message matches upstream's. */
 final class MetricException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ final class MetricException extends Exception {
         super(message, null, false, false);
     }
 
-    /** The same, with what was tried before the cause. */
+    /** Returns a copy whose message is prefixed with the failed operation. */
     MetricException within(String attempt) {
         return new MetricException(attempt + ": " + getMessage());
     }

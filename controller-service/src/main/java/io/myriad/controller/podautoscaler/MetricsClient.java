@@ -24,8 +24,8 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
 
 /**
- * Reads the three APIs for metrics. Others serve them, such as metrics-server, Prometheus adapters and KEDA; in a cluster
- * without them autoscalers report that.
+ * A client for the resource, custom and external metrics APIs. These are served by add-ons such as metrics-server,
+ * Prometheus adapters and KEDA; without them, autoscalers report an error.
  */
 final class MetricsClient {
     private static final GroupVersionResource POD_METRICS = new GroupVersionResource("metrics.k8s.io", "v1beta1",
@@ -45,9 +45,9 @@ final class MetricsClient {
     }
 
     /**
-     * What pods use of a resource; without those whose usage is not known completely.
+     * Returns the resource usage by pod name, omitting pods with incomplete metrics.
      *
-     * @param container the only container that counts, or empty for all
+     * @param container the only container to count, or empty for all
      */
     Map<String, Usage> resource(String namespace, String selector, String resource, String container)
             throws MetricException {
@@ -74,7 +74,7 @@ final class MetricsClient {
         return usages;
     }
 
-    /** A custom metric of pods. */
+    /** Returns a custom metric by pod name. */
     Map<String, Usage> pods(String namespace, String selector, String metric, String metricSelector)
             throws MetricException {
         Map<String, Usage> usages = new HashMap<>();
@@ -85,7 +85,7 @@ final class MetricsClient {
         return usages;
     }
 
-    /** A custom metric of any object, in thousandths. */
+    /** Returns a custom metric of an object, in milli-units. */
     long object(String namespace, JsonNode reference, String metric, String metricSelector) throws MetricException {
         GroupVersionKind kind = GroupVersionKind.of(reference.path("apiVersion").asString(""),
                 reference.path("kind").asString(""));
@@ -98,7 +98,7 @@ final class MetricsClient {
                 metricSelector).path(0));
     }
 
-    /** The sum of an external metric's values, in thousandths. */
+    /** Returns the sum of an external metric's values, in milli-units. */
     long external(String namespace, String metric, String metricSelector) throws MetricException {
         GroupVersionResource resource = new GroupVersionResource(EXTERNAL, EXTERNAL_VERSION, metric);
         long sum = 0;

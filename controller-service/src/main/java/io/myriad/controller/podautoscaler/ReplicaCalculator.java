@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Derives the number of replicas from the usage of pods, like upstream's ReplicaCalculator. Pods without a metric, or not
- * ready, are assumed to use so much that they make no difference to the direction of scaling. Pure.
+ * Computes the replica count from pod usage, like upstream's ReplicaCalculator. For pods that lack a metric or are not
+ * ready, it assumes a usage that dampens scaling. Has no side effects.
  */
 final class ReplicaCalculator {
     private static final String CPU = "cpu";
 
-    /** How far usage may be from its target without consequence, as a share of the target. */
+    /** The deviation from the target, as a fraction of it, within which no scaling occurs. */
     record Tolerance(double down, double up) {
         boolean covers(double ratio) {
             return 1 - down <= ratio && ratio <= 1 + up;
@@ -22,16 +22,16 @@ final class ReplicaCalculator {
     }
 
     /**
-     * A number of replicas and what it was derived from.
+     * A proposed replica count and the usage behind it.
      *
-     * @param usageMilli the average usage of a pod, or of the whole metric
-     * @param utilization the same as a percentage of the requests; 0 where nothing was compared with requests
+     * @param usageMilli the average usage per pod, or the value of the whole metric
+     * @param utilization that usage as a percentage of the requests; 0 if the target is not a utilization
      */
     record Proposal(int replicas, long usageMilli, int utilization) {}
 
-    /** How usage compares with its target. */
+    /** Computes the ratio of usage to target. */
     private interface Ratio {
-        /** The ratio, with average and utilization in the proposal; its replicas mean nothing. */
+        /** Returns the usage ratio, with the average usage and the utilization. */
         Compared of(Map<String, Usage> usages) throws MetricException;
     }
 
@@ -44,7 +44,7 @@ final class ReplicaCalculator {
     private final Instant now;
 
     /**
-     * @param current how many replicas the workload wants now
+     * @param current the target's {@code spec.replicas}
      * @param pods the pods that it selects
      */
     ReplicaCalculator(AutoscalerOptions options, Tolerance tolerance, int current, List<ScaledPod> pods, Instant now) {
@@ -55,7 +55,7 @@ final class ReplicaCalculator {
         this.now = now;
     }
 
-    /** For a target as a percentage of what pods request. */
+    /** Proposes replicas for a target utilization, a percentage of the pods' requests. */
     Proposal forUtilization(Map<String, Usage> usages, String resource, String container, int targetPercent)
             throws MetricException {
         Map<String, Long> requests = new HashMap<>();
@@ -67,7 +67,7 @@ final class ReplicaCalculator {
             }
             return utilization(some, requests, targetPercent);
         };
-        // Scaling down, a pod without a metric counts as using all that it requests.
+        // When scaling down, a pod without a metric is assumed to use at least its full request.
         int assumedPercent = Math.max(100, targetPercent);
         return compare(usages, resource, ratio, pod -> requests.getOrDefault(pod, 0L) * assumedPercent / 100);
     }
@@ -92,7 +92,7 @@ final class ReplicaCalculator {
         return new Compared((double) percent / targetPercent, used / count, percent);
     }
 
-    /** For a target as the average usage of a pod. */
+    /** Proposes replicas for a target average usage per pod. */
     Proposal forAverage(Map<String, Usage> usages, String resource, long targetMilli) throws MetricException {
         return compare(usages, resource, some -> {
             long average = some.values().stream().mapToLong(Usage::milli).sum() / some.size();
@@ -100,7 +100,7 @@ final class ReplicaCalculator {
         }, pod -> targetMilli);
     }
 
-    /** For a metric of something else than pods, which should have this value. */
+    /** Proposes replicas for an Object or External metric with a target value. */
     Proposal forValue(long usageMilli, long targetMilli) throws MetricException {
         double ratio = (double) usageMilli / targetMilli;
         if (current == 0) {
@@ -115,9 +115,9 @@ final class ReplicaCalculator {
     }
 
     /**
-     * For a metric of something else than pods, which should have this value for each pod.
+     * Proposes replicas for an Object or External metric with a target average value per pod.
      *
-     * @param observed how many replicas there are
+     * @param observed the target's {@code status.replicas}
      */
     Proposal forValuePerPod(long usageMilli, long targetMilli, int observed) {
         double ratio = usageMilli / ((double) targetMilli * observed);
@@ -189,7 +189,7 @@ final class ReplicaCalculator {
         return new Proposal(replicas, measured.usageMilli, measured.utilization);
     }
 
-    /** Whether a pod's use of the processor may still be that of its start. */
+    /** Whether a pod's CPU sample may still reflect its startup. */
     private boolean isStarting(ScaledPod pod, Usage usage) {
         ScaledPod.Readiness readiness = pod.readiness();
         Instant start = pod.startTime();

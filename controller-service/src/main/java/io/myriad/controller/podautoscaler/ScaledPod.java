@@ -11,14 +11,14 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
 /**
- * A pod of the workload that is scaled.
+ * A pod of the scale target.
  *
- * @param startTime when its kubelet accepted it, or null
- * @param readiness its condition Ready, or null
+ * @param startTime its {@code status.startTime}, or null
+ * @param readiness its Ready condition, or null
  */
 record ScaledPod(String name, String phase, boolean terminating, @Nullable Instant startTime,
         @Nullable Readiness readiness, JsonNode spec) {
-    /** Whether a pod is ready, and since when that is so. */
+    /** The status and last transition time of a Ready condition. */
     record Readiness(boolean ready, Instant since) {}
 
     static ScaledPod of(JsonNode pod) {
@@ -42,9 +42,9 @@ record ScaledPod(String name, String phase, boolean terminating, @Nullable Insta
     boolean isReady() { return phase.equals("Running") && readiness != null && readiness.ready; }
 
     /**
-     * What it requests of a resource, in thousandths.
+     * Returns the pod's request for a resource, in milli-units.
      *
-     * @param container the only container that counts, or empty for all
+     * @param container the only container to count, or empty for all
      */
     long requested(String resource, String container) throws MetricException {
         JsonNode ofPod = spec.path("resources").path("requests");

@@ -8,27 +8,29 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What was recommended and done for one autoscaler lately, and how that limits what is done next: by the autoscaler's
- * {@code behavior}, or by the fixed rules for those without one. One thread at a time.
+ * The recent recommendations and scale events of one autoscaler. Stabilizes and rate-limits the next step, according to
+ * the autoscaler's {@code behavior} or the default rules. Not thread-safe.
  */
 final class ScalingHistory {
-    /** Without a behavior, at most this many times as many replicas at once, or {@link #FREE_REPLICAS}. */
+    /**
+     * Without a behavior, one scale-up is limited to this factor or to {@link #FREE_REPLICAS}, whichever gives more.
+     */
     private static final int GROWTH_FACTOR = 2;
     private static final int FREE_REPLICAS = 4;
     private static final Duration PERIOD_MAX = Duration.ofHours(1);
 
-    /** What an autoscaler allows, and where it stands. */
+    /** An autoscaler's minimum, maximum and current replicas. */
     record Range(int min, int max, int current) {}
 
-    /** Why something is as it is: reason and message of a condition. */
+    /** The reason and message of a condition. */
     record Reason(String reason, String message) {}
 
     /**
-     * What is to be done.
+     * The normalized replica count.
      *
-     * @param able for the condition AbleToScale
-     * @param limited whether the recommendation could not be followed
-     * @param limit for the condition ScalingLimited
+     * @param able the reason for the AbleToScale condition
+     * @param limited whether the recommendation was limited
+     * @param limit the reason for the ScalingLimited condition
      */
     record Decision(int replicas, Reason able, boolean limited, Reason limit) {}
 
@@ -54,19 +56,21 @@ final class ScalingHistory {
     private final List<Timed> added = new ArrayList<>();
     private final List<Timed> removed = new ArrayList<>();
 
-    /** Begins with the replicas that there are, so that a new leader does not scale down at once. */
+    /**
+     * Starts with the current replica count as a recommendation, so that a new leader does not scale down immediately.
+     */
     ScalingHistory(int current, Instant now) {
         recommendations.add(new Timed(current, now));
     }
 
-    /** Remembers that the number of replicas was changed. */
+    /** Records a scale event. */
     void scaled(int from, int to, Instant now) {
         List<Timed> changes = to > from ? added : removed;
         changes.removeIf(change -> change.time.isBefore(now.minus(PERIOD_MAX)));
         changes.add(new Timed(Math.abs(to - from), now));
     }
 
-    /** What to do for an autoscaler without a behavior. */
+    /** Normalizes the desired replicas of an autoscaler without a behavior. */
     Decision decide(int desired, Range range, Duration downscaleStabilization, Instant now) {
         Instant since = now.minus(downscaleStabilization);
         recommendations.removeIf(one -> one.time.isBefore(since));
@@ -87,9 +91,9 @@ final class ScalingHistory {
     }
 
     /**
-     * What to do for an autoscaler with a behavior.
+     * Normalizes the desired replicas of an autoscaler with a behavior.
      *
-     * @param behavior its {@code spec.behavior}, with all defaults
+     * @param behavior its {@code spec.behavior}, with defaults applied
      */
     Decision decide(int desired, Range range, JsonNode behavior, Duration downscaleStabilization, Instant now) {
         JsonNode up = behavior.path("scaleUp");
@@ -125,7 +129,7 @@ final class ScalingHistory {
         return new Decision(replicas, able, replicas != stable, limit);
     }
 
-    /** How far the policies of one direction let the number of replicas go now. */
+    /** Returns the replica limit that the scaling policies of one direction impose now. */
     private int limit(int current, JsonNode rules, boolean up, Instant now) {
         String select = rules.path("selectPolicy").asString("Max");
         if (select.equals("Disabled")) {

@@ -28,8 +28,8 @@ import io.myriad.controller.podautoscaler.ScalingHistory.Decision;
 import io.myriad.controller.podautoscaler.ScalingHistory.Range;
 
 /**
- * One look at an autoscaler: gets the scale of its target, decides on the number of replicas, and scales. What it finds
- * stands in the autoscaler's status, with upstream's conditions.
+ * One reconciliation of an autoscaler: gets the scale of its target, computes the desired replicas, and updates the
+ * scale. Records the result in the autoscaler's status, with upstream's conditions.
  */
 final class ScalingRound {
     private static final String ABLE_TO_SCALE = "AbleToScale";
@@ -39,11 +39,11 @@ final class ScalingRound {
     private static final String BELOW_MINIMUM = "Current number of replicas below Spec.MinReplicas";
     private static final int UPDATES_MAX = 5;
 
-    /** What all rounds share. */
+    /** The dependencies that all reconciliations share. */
     record Tools(ApiClient client, Discovery discovery, MetricsClient metrics, TargetPods pods, EventRecorder recorder,
             AutoscalerOptions options, AutoscalerMetrics counts) {}
 
-    /** A round ends early because something is missing; status and events say what. */
+    /** Aborts a reconciliation whose failure has already been recorded in the status and in events. */
     private static final class EndOfRound extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -55,7 +55,7 @@ final class ScalingRound {
         }
     }
 
-    /** Replicas, and why. */
+    /** The desired replicas and the reason for rescaling. */
     private record Wanted(int replicas, String reason) {}
 
     private final Tools tools;
@@ -67,9 +67,7 @@ final class ScalingRound {
     private final Instant now;
     private final List<ObjectNode> measured = new ArrayList<>();
 
-    /**
-     * @param tree the autoscaler, whose status is changed
-     */
+    /** @param tree the autoscaler, whose status is modified */
     ScalingRound(Tools tools, ObjectReference autoscaler, ObjectNode tree, Instant now) {
         this.tools = tools;
         this.autoscaler = autoscaler;
@@ -80,7 +78,7 @@ final class ScalingRound {
         this.now = now;
     }
 
-    /** Plays the round; gives the history that the next one goes on with. */
+    /** Runs the reconciliation and returns the history for the next one. */
     @Nullable
     ScalingHistory run(@Nullable ScalingHistory known) {
         ScalingHistory history = known;
@@ -163,7 +161,7 @@ final class ScalingRound {
         return new Wanted(decision.replicas(), asked.reason);
     }
 
-    /** The largest number that a metric asks for. Metrics that fail only keep the number from falling. */
+    /** Returns the highest replica count that any metric proposes. Failed metrics only prevent scaling down. */
     private Wanted byMetrics(int current, ObjectNode scale) throws EndOfRound {
         JsonNode metrics = spec.path("metrics");
         MetricEvaluator evaluator = evaluator(current, scale);

@@ -11,8 +11,8 @@ import io.myriad.api.selector.Requirement;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * Finds the autoscalers that select a pod, without trying the selectors of all. Each is found under one label that it
- * requires; those that require no certain label are tried for every pod of their namespace. Thread-safe.
+ * Finds the autoscalers that select a pod without testing every selector. Each is indexed by one label that it
+ * requires; selectors without such a label are tested for every pod of their namespace. Thread-safe.
  */
 final class SelectorIndex {
     private record Entry(LabelSelector selector, String place) {}
@@ -49,7 +49,7 @@ final class SelectorIndex {
         }
     }
 
-    /** The autoscalers that select a pod with these labels. */
+    /** Returns the autoscalers that select a pod with these labels. */
     List<ObjectKey> selecting(String namespace, Map<String, String> labels) {
         List<ObjectKey> found = new ArrayList<>();
         collect(anywhere(namespace), labels, found);

@@ -15,9 +15,9 @@ import io.myriad.control.client.Selection;
 import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.ObjectKey;
 
-/** Finds the pods of the workloads that are scaled, and notices when two autoscalers claim the same ones. */
+/** Lists the pods of scale targets, and detects autoscalers with ambiguous selectors. */
 final class TargetPods {
-    /** A selector that cannot be worked with. The message is that of the condition ScalingActive. */
+    /** Thrown for a missing, invalid or ambiguous selector. The message is used for the ScalingActive condition. */
     static final class SelectorException extends Exception {
         private static final long serialVersionUID = 1L;
         final String event;
@@ -39,7 +39,7 @@ final class TargetPods {
         this.client = client;
     }
 
-    /** The pods that {@code selector}, the one of the target's scale, selects for an autoscaler. */
+    /** Returns the pods of an autoscaler's target, given the selector from its scale subresource. */
     List<ScaledPod> of(ObjectReference autoscaler, String selector) throws SelectorException {
         if (selector.isEmpty()) {
             throw new SelectorException("SelectorRequired", "selector is required", "InvalidSelector",
@@ -69,7 +69,7 @@ final class TargetPods {
         return pods;
     }
 
-    /** The autoscaler is gone. */
+    /** Drops the selector of a deleted autoscaler. */
     void forget(ObjectKey autoscaler) {
         selectors.remove(autoscaler);
     }

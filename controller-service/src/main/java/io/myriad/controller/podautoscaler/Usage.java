@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What a metric says of one pod.
+ * A metric sample of one pod.
  *
- * @param milli the value in thousandths
- * @param time when it was measured
- * @param window the time before that over which it was measured
+ * @param milli the value in milli-units
+ * @param time the time of the sample
+ * @param window the period before that time which the sample covers
  */
 record Usage(long milli, Instant time, Duration window) {
-    /** An assumed usage. */
+    /** Returns an assumed sample, for a pod without a usable one. */
     static Usage assumed(long milli) {
         return new Usage(milli, Instant.EPOCH, Duration.ZERO);
     }

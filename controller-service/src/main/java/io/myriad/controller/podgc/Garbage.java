@@ -11,13 +11,16 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 
-/** Says which pods are garbage. Pure. */
+/** Selects the pods that pod garbage collection deletes. */
 final class Garbage {
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
     private Garbage() {}
 
-    /** Ended pods beyond the number that may be kept: evicted ones first, then the oldest; none when the number is 0. */
+    /**
+     * Returns the terminated pods above the threshold, evicted ones first and then the oldest; none if the threshold is
+     * 0.
+     */
     static List<Pod> ended(Collection<Pod> pods, int keptMax) {
         if (keptMax == 0) {
             return List.of();
@@ -38,9 +41,10 @@ final class Garbage {
     }
 
     /**
-     * Whether a pod is being deleted and no node will ever confirm it.
+     * Whether a pod is terminating but no kubelet will finish its deletion: it is unscheduled or its node is out of
+     * service.
      *
-     * @param nodes finds a node by its name
+     * @param nodes looks up a node by name
      */
     static boolean unconfirmed(Pod pod, Function<String, @Nullable Node> nodes) {
         if (!pod.meta().terminating()) {

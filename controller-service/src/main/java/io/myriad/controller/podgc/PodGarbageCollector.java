@@ -30,11 +30,11 @@ import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Disruption;
 
-/** Looks for garbage pods every 20 seconds, and at once when a pod that no node has is deleted. */
+/** Collects garbage pods every 20 seconds, and immediately when an unscheduled pod starts terminating. */
 public final class PodGarbageCollector implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(PodGarbageCollector.class);
     private static final long PERIOD_MILLIS = 20_000;
-    /** A node must have been missing for so long before its pods go; it may be about to register. */
+    /** How long a node must be missing before its pods are deleted, since it may be about to register. */
     private static final long QUARANTINE_NANOS = TimeUnit.SECONDS.toNanos(40);
     private static final String SWEEP = "";
 
@@ -45,9 +45,7 @@ public final class PodGarbageCollector implements LoopController {
     private final Map<String, Long> missingSinceNanos = new HashMap<>();
     private final ControlLoop<String> loop;
 
-    /**
-     * @param endedMax ended pods that are kept; 0 for all
-     */
+    /** @param endedMax the number of terminated pods to retain, or 0 for all */
     public PodGarbageCollector(int endedMax, ControllerContext context) {
         this.context = context;
         this.endedMax = endedMax;
@@ -92,7 +90,9 @@ public final class PodGarbageCollector implements LoopController {
         return PERIOD_MILLIS;
     }
 
-    /** Nodes that pods are bound to and that have been missing for long, and are missing at the server too. */
+    /**
+     * Returns the nodes that have pods but have been missing for the quarantine time, as confirmed by the API server.
+     */
     private Set<String> goneNodes() {
         long now = context.nanoTime().getAsLong();
         Set<String> gone = new TreeSet<>();
@@ -114,7 +114,7 @@ public final class PodGarbageCollector implements LoopController {
         return context.client().find(ApiPath.of(Resources.NODES).named(node)) != null;
     }
 
-    /** What the server refuses to let go must not keep the rest: it is tried again with the next sweep. */
+    /** Deletes a pod. A failure is only logged and retried in the next sweep, so that it does not block other pods. */
     private void remove(Pod pod, String disruption) {
         try {
             end(pod, disruption);
@@ -123,7 +123,10 @@ public final class PodGarbageCollector implements LoopController {
         }
     }
 
-    /** A pod that no kubelet will end is marked as failed first, so that its controller and its watchers see an end. */
+    /**
+     * Force-deletes a pod. An unfinished pod is marked Failed first, so that its controller and watchers see a terminal
+     * phase.
+     */
     private void end(Pod pod, String disruption) {
         ApiPath path = ApiPath.of(Resources.PODS).in(pod.meta().namespace()).named(pod.meta().name());
         ApiErrors.ignoreNotFound(() -> {

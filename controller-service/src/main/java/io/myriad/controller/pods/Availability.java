@@ -5,11 +5,11 @@ import java.util.Collection;
 
 import io.myriad.controller.model.Pod;
 
-/** When ready pods count as available. */
+/** Computes when ready pods become available. */
 public final class Availability {
     private Availability() {}
 
-    /** Milliseconds until the next ready pod becomes available; 0 when none is waiting for that. */
+    /** Returns the milliseconds until the next ready pod becomes available, or 0 if no pod is waiting for that. */
     public static long nextMillis(Collection<Pod> pods, int minReadySeconds, Instant now) {
         long next = 0;
         for (Pod pod : pods) {

@@ -6,19 +6,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * How long to wait before pods are counted again of which only the status has changed. Counting and reporting cost in
- * proportion to the number of pods, and each of a thousand starting pods changes several times: the more there are, the
- * more changes are counted at once. Thread-safe.
+ * The batching delay for syncing a workload after status-only pod changes. A sync costs time proportional to the number
+ * of pods, and each starting pod changes several times, so the delay grows with the workload's size. Thread-safe.
  */
 public final class CountDelays {
-    /** For so many pods more, changes are counted a millisecond later. */
+    /** The delay grows by one millisecond for each this many pods. */
     private static final int COUNTED_IN_A_MILLISECOND = 2;
-    /** However many pods there are, changes are counted after this time. */
+    /** The maximum delay. */
     private static final long MAX_MILLIS = 500;
 
     private final Map<ObjectKey, Integer> pods = new ConcurrentHashMap<>();
 
-    /** The workload had so many pods when it was last worked on. */
+    /** Records a workload's pod count at its last sync. */
     public void counted(ObjectKey workload, int podCount) {
         pods.put(workload, podCount);
     }
@@ -27,7 +26,7 @@ public final class CountDelays {
         return Math.min(MAX_MILLIS, pods.getOrDefault(workload, 0) / COUNTED_IN_A_MILLISECOND);
     }
 
-    /** The workload is gone. */
+    /** Drops the state of a deleted workload. */
     public void forget(ObjectKey workload) {
         pods.remove(workload);
     }

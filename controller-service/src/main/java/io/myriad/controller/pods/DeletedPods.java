@@ -10,7 +10,10 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.model.Pod;
 
-/** Remembers which pods of a workload were deleted, until the informer knows it too. Thread-safe; one worker per key. */
+/**
+ * Deletion expectations: tracks the deleted pods of each workload until the informer has observed the deletions.
+ * Thread-safe, provided that one worker at a time handles a key.
+ */
 public final class DeletedPods {
     private final Informer<Pod> informer;
     private final Map<ObjectKey, Map<String, Informer.Write>> deleted = new ConcurrentHashMap<>();
@@ -19,19 +22,19 @@ public final class DeletedPods {
         this.informer = informer;
     }
 
-    /** The workload's pod is on its way out. */
+    /** Records that a workload's pod was deleted. */
     public void add(ObjectKey workload, Pod pod) {
         deleted.computeIfAbsent(workload, any -> new ConcurrentHashMap<>()).put(pod.meta().uid(),
                 informer.writeWithoutVersion());
     }
 
-    /** The uids of those among the workload's pods that were deleted though they do not look so. */
+    /** Returns the UIDs of the given pods that were deleted but do not appear as terminating yet. */
     public Set<String> among(ObjectKey workload, Collection<Pod> pods) {
         Map<String, Informer.Write> deletions = deleted.get(workload);
         if (deletions == null) {
             return Set.of();
         }
-        // A pod that a later list shows is there: the store was restored from a snapshot.
+        // A pod that a later relist still shows does exist: the store was restored from a snapshot.
         deletions.values().removeIf(informer::hasSeen);
         Set<String> uids = deletions.keySet();
         Set<String> present = new HashSet<>();
@@ -47,7 +50,7 @@ public final class DeletedPods {
         return uids;
     }
 
-    /** The workload is gone. */
+    /** Drops the state of a deleted workload. */
     public void forget(ObjectKey workload) {
         deleted.remove(workload);
     }

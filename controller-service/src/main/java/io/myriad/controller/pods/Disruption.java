@@ -15,18 +15,18 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.model.Pod;
 
 /**
- * Why a pod is ended from outside. Its condition DisruptionTarget says it before the pod is deleted, so that a Job need not
- * count the pod as failed.
+ * The reason and message of a pod's DisruptionTarget condition. The condition is set before the pod is deleted, so that
+ * a Job's pod failure policy can ignore the failure.
  */
 public record Disruption(String reason, String message) {
-    /** The condition to be patched into the pod's status. */
+    /** Returns the condition to patch into the pod's status. */
     public ObjectNode condition(Pod pod, Instant now) {
         return JsonNodeFactory.instance.objectNode().put("type", "DisruptionTarget")
                 .put("observedGeneration", pod.meta().generation()).put("status", "True").put("reason", reason)
                 .put("message", message).put("lastTransitionTime", Timestamps.format(now));
     }
 
-    /** Deletes the pod, unless it is gone already. */
+    /** Sets the condition and deletes the pod. Does nothing if the pod is already gone. */
     public void evict(Pod pod, ApiClient client, Instant now) {
         ApiPath path = ApiPath.of(Resources.PODS).in(pod.meta().namespace()).named(pod.meta().name());
         ApiErrors.ignoreNotFound(() -> {

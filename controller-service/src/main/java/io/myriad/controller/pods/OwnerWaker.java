@@ -10,7 +10,7 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 
-/** Wakes the workloads that a pod's change concerns: its controller, or without one those whose selector matches. */
+/** Enqueues the workloads affected by a pod change: its controller or, for an orphan, those whose selector matches. */
 public final class OwnerWaker implements InformerHandler<Pod> {
     private final String kind;
     private final Informer<CachedObject> workloads;
@@ -19,8 +19,8 @@ public final class OwnerWaker implements InformerHandler<Pod> {
 
     /**
      * @param kind the workloads' kind
-     * @param changed wakes a workload that has gained or lost a pod, or a replica
-     * @param statusChanged wakes a workload of whose pods only the status has changed
+     * @param changed enqueues a workload that gained or lost a pod or an active replica
+     * @param statusChanged enqueues a workload after a status-only change of one of its pods
      */
     public OwnerWaker(String kind, Informer<CachedObject> workloads, Consumer<ObjectKey> changed,
             Consumer<ObjectKey> statusChanged) {
@@ -58,7 +58,7 @@ public final class OwnerWaker implements InformerHandler<Pod> {
         wake(last, false);
     }
 
-    /** @param adoptable whether a workload may want to adopt the pod if nobody controls it */
+    /** @param adoptable whether to enqueue potential adopters if the pod is an orphan */
     private void wake(Pod pod, boolean adoptable) {
         OwnerReference controller = pod.meta().controller();
         if (controller != null) {

@@ -26,7 +26,7 @@ public final class PodClaimer {
 
     /**
      * @param resource the workloads' resource
-     * @param writes remembers the changed pods
+     * @param writes records the pod updates
      */
     public PodClaimer(GroupVersionResource resource, ApiClient client, Informer<Pod> pods, PodWriter writer,
             ConsistencyStore<ObjectKey> writes) {
@@ -34,9 +34,9 @@ public final class PodClaimer {
     }
 
     /**
-     * For workloads that have to see how their pods end.
+     * Creates a claimer for workloads that track their pods with a finalizer. Such workloads also adopt finished pods.
      *
-     * @param finalizer what keeps a pod until then; they also adopt pods that have ended
+     * @param finalizer the finalizer that is added on adoption and removed on release
      */
     public PodClaimer(GroupVersionResource resource, ApiClient client, Informer<Pod> pods, PodWriter writer,
             ConsistencyStore<ObjectKey> writes, String finalizer) {
@@ -48,12 +48,15 @@ public final class PodClaimer {
         this.finalizer = finalizer;
     }
 
-    /** The pods that the workload controls now, finished and terminating ones too. */
+    /**
+     * Adopts and releases pods, and returns those that the workload then controls, including finished and terminating
+     * ones.
+     */
     public List<Pod> claim(CachedObject workload) {
         return claim(workload, any -> true);
     }
 
-    /** The same, where more than the selector decides which pods may be the workload's. */
+    /** Claims pods with a filter in addition to the workload's selector. */
     public List<Pod> claim(CachedObject workload, Predicate<Pod> suitable) {
         ObjectKey key = workload.meta().key();
         List<Pod> candidates = new ArrayList<>(

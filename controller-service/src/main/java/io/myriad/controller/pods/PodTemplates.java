@@ -11,12 +11,12 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.JsonValues;
 
 /**
- * Compares and names pod templates.
+ * Compares and hashes pod templates.
  *
- * <p>A ReplicaSet is recognised by its template being equal to the Deployment's, as upstream does, and not by its name: so
- * ReplicaSets that upstream's controller made are taken over as they are. Only the name of a new one comes from the hash,
- * which is our own: upstream hashes the printed form of a Go structure, which changes with every release of that structure
- * and cannot be had without it. See {@code docs/design/controllers.md}.
+ * <p>As upstream, a Deployment's ReplicaSet is identified by template equality, not by name, so ReplicaSets created by
+ * upstream's controller are adopted unchanged. Only the name of a new one uses the hash, which differs from upstream's:
+ * that hashes the printed form of a Go struct, which changes between releases and cannot be reproduced here. See
+ * {@code docs/design/controllers.md}.
  */
 public final class PodTemplates {
     public static final String HASH_LABEL = "pod-template-hash";
@@ -26,7 +26,7 @@ public final class PodTemplates {
 
     private PodTemplates() {}
 
-    /** Whether two templates are the same but for the hash label. */
+    /** Whether two templates are equal, ignoring the {@code pod-template-hash} label. */
     public static boolean equal(JsonNode left, JsonNode right) {
         return JsonValues.equal(comparable(left), comparable(right));
     }
@@ -48,7 +48,7 @@ public final class PodTemplates {
         return copy;
     }
 
-    /** Nothing and an empty list are the same thing to the API. */
+    /** Removes nulls and empty lists, which the API treats as unset. */
     private static void withoutEmptyLists(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties().removeIf(entry -> entry.getValue().isArray() && entry.getValue().isEmpty()
@@ -58,10 +58,10 @@ public final class PodTemplates {
     }
 
     /**
-     * The hash that names a ReplicaSet: FNV-1a, 32 bits, over the template as JSON with sorted keys, then over the count of
-     * collisions, as decimal digits in an alphabet that spells no words.
+     * Returns the {@code pod-template-hash}: 32-bit FNV-1a over the template as JSON with sorted keys and then the
+     * collision count, encoded by {@link #name}.
      *
-     * @param collisions the Deployment's {@code status.collisionCount}, null while there was none
+     * @param collisions the Deployment's {@code status.collisionCount}, or null
      */
     public static String hash(JsonNode template, @Nullable Integer collisions) {
         StringBuilder text = new StringBuilder(1024);
@@ -78,7 +78,7 @@ public final class PodTemplates {
         return name(hash);
     }
 
-    /** A hash as decimal digits in an alphabet that spells no words. */
+    /** Encodes the decimal digits of a hash in an alphabet without vowels, which cannot spell words. */
     public static String name(int hash) {
         StringBuilder safe = new StringBuilder(10);
         Integer.toUnsignedString(hash).chars().forEach(c -> safe.append(ALPHABET.charAt(c % ALPHABET.length())));

@@ -26,18 +26,18 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.model.Pod;
 
-/** Creates, deletes, adopts and releases pods for a controller, many at a time, with the events that people know. */
+/** Creates, deletes, adopts and releases pods for a controller, concurrently, and records upstream's events. */
 public final class PodWriter {
-    /** What events say, which differs between controllers. */
+    /** Formats event messages, which differ between controllers. */
     public interface Wording {
-        /** Such as {@code Created pod: web-0}. */
+        /** Returns a success message, such as {@code Created pod: web-0}. */
         String done(String verb, ObjectReference owner, String pod);
 
-        /** Such as {@code Error creating: forbidden}. */
+        /** Returns a failure message, such as {@code Error creating: forbidden}. */
         String failed(String verb, ObjectReference owner, String pod, String why);
     }
 
-    /** The words of most controllers. */
+    /** The messages that most controllers use. */
     private static final Wording PLAIN = new Wording() {
         @Override
         public String done(String verb, ObjectReference owner, String pod) {
@@ -65,20 +65,20 @@ public final class PodWriter {
     }
 
     /**
-     * Creates pods: first one, then twice as many each time, as long as none fails, so that what cannot work (a quota, a
-     * webhook) costs one request rather than hundreds.
+     * Creates pods in slow-start batches: one pod first, then twice as many each time until one fails. A systematic
+     * failure, such as a quota or a webhook, thus costs one request rather than hundreds.
      *
-     * @param created hears of each pod made
-     * @throws StatusException for the first pod that was refused; not when the namespace is going away
+     * @param created called for each created pod
+     * @throws StatusException for the first rejected pod, unless the namespace is terminating
      */
     public void create(ObjectReference owner, List<ObjectNode> pods, Consumer<ObjectNode> created) {
         create(owner, pods, any -> CompletableFuture.completedFuture(null), created);
     }
 
     /**
-     * The same, where something has to be there before a pod.
+     * Creates pods in slow-start batches, each after its prerequisites.
      *
-     * @param before makes what a pod needs; the pod is not created if it fails
+     * @param before creates a pod's prerequisites; if it fails, the pod is not created
      */
     public void create(ObjectReference owner, List<ObjectNode> pods,
             Function<ObjectNode, CompletableFuture<Void>> before,
@@ -112,7 +112,9 @@ public final class PodWriter {
         }
     }
 
-    /** A name that is taken is no news: the pod is there, and not seen yet, or it is about to go. */
+    /**
+     * Records a FailedCreate event, except for AlreadyExists: that pod is either not in the cache yet or terminating.
+     */
     private void createFailed(ObjectReference owner, String pod, RuntimeException e) {
         if (!(e instanceof StatusException refused && refused.status().reason() == StatusReason.ALREADY_EXISTS)) {
             recorder.record(Event.warning(owner, "FailedCreate",
@@ -125,9 +127,9 @@ public final class PodWriter {
     }
 
     /**
-     * Deletes pods, all at once.
+     * Deletes pods concurrently.
      *
-     * @param deleted hears of each pod that is on its way out
+     * @param deleted called for each pod whose deletion was accepted or that is already gone
      */
     public void delete(ObjectReference owner, List<Pod> pods, Consumer<Pod> deleted) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>(pods.size());
@@ -145,7 +147,7 @@ public final class PodWriter {
                         wording.done("Delete", owner, pod.meta().name())));
             } catch (StatusException e) {
                 if (e.status().reason() == StatusReason.NOT_FOUND || e.status().reason() == StatusReason.CONFLICT) {
-                    deleted.accept(pod); // gone, or another pod by now
+                    deleted.accept(pod); // already deleted, or recreated with another UID
                 } else {
                     failure = failed(owner, pod, failure, e);
                 }
@@ -165,7 +167,7 @@ public final class PodWriter {
         return first == null ? e : first;
     }
 
-    /** Whether the pod still exists and has the finalizer, as the server knows. */
+    /** Asks the API server whether the pod still exists and has the finalizer. */
     public boolean hasFinalizer(Pod pod, String finalizer) {
         ObjectNode fresh = client.find(path(pod));
         return fresh != null && fresh.path("metadata").path("uid").asString("").equals(pod.meta().uid())
@@ -173,7 +175,7 @@ public final class PodWriter {
                         .anyMatch(one -> one.asString("").equals(finalizer));
     }
 
-    /** Removes a finalizer from pods, all at once. */
+    /** Removes a finalizer from pods concurrently. */
     public void removeFinalizer(List<Pod> pods, String finalizer, Consumer<Pod> removed) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>(pods.size());
         for (Pod pod : pods) {
@@ -196,9 +198,9 @@ public final class PodWriter {
     }
 
     /**
-     * Makes {@code owner} the controller of a pod that had none.
+     * Makes {@code owner} the controller of an orphaned pod.
      *
-     * @param finalizer what keeps the pod for this owner, or empty
+     * @param finalizer the finalizer to add, or empty
      */
     ObjectNode adopt(ObjectReference owner, Pod pod, String finalizer) {
         ObjectNode metadata = metadata(pod);
@@ -209,7 +211,7 @@ public final class PodWriter {
         return ApiClient.await(patch(pod, metadata));
     }
 
-    /** Takes a pod out of {@code owner}'s control; the reverse of {@link #adopt}. */
+    /** Removes {@code owner}'s reference and finalizer from a pod; the reverse of {@link #adopt}. */
     ObjectNode release(ObjectReference owner, Pod pod, String finalizer) {
         ObjectNode metadata = metadata(pod);
         metadata.putArray("ownerReferences").addObject().put("$patch", "delete").put("uid", owner.uid());
@@ -221,7 +223,9 @@ public final class PodWriter {
         return metadata;
     }
 
-    /** Metadata for a patch of this pod, not of another that has its name by now. */
+    /**
+     * Returns patch metadata with the pod's UID, so that the patch cannot apply to a recreated pod of the same name.
+     */
     private static ObjectNode metadata(Pod pod) {
         return JsonNodeFactory.instance.objectNode().put("uid", pod.meta().uid());
     }
@@ -236,7 +240,7 @@ public final class PodWriter {
         return ApiPath.of(Resources.PODS).in(pod.meta().namespace()).named(pod.meta().name());
     }
 
-    /** A pod as the template wants it, controlled by the owner, its name still to be made by the server. */
+    /** Builds a pod from a template, with a controller reference to the owner and a {@code generateName}. */
     public static ObjectNode fromTemplate(ObjectReference owner, JsonNode template) {
         ObjectNode pod = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod");
         ObjectNode metadata = pod.putObject("metadata");

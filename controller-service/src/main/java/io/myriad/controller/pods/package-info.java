@@ -1,4 +1,4 @@
-/** What controllers of pods have in common: finding, adopting, creating and deleting the pods of a workload. */
+/** Code shared by workload controllers: finding, adopting, creating and deleting the pods of a workload. */
 @NullMarked
 package io.myriad.controller.pods;
 

@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.controller.model.Pod;
 
 /**
- * Which pods of a ReplicaSet go first when there are too many: the order that upstream documents for ReplicaSets, in its
- * eight steps. Ages are compared by the power of two of their length, so that among pods of about the same age chance (the
- * uid) decides rather than the clock.
+ * The order in which a ReplicaSet deletes pods when it scales down, following upstream's eight criteria. Ages are
+ * compared on a logarithmic scale, so that the UID picks pseudo-randomly among pods of similar age.
  *
- * <p>Upstream asks for the uid as soon as two ages differ within one power of two, and goes on to the next step when they
- * are equal; that is not a transitive order, which Java's sort rejects. Here the uid comes last, when all else is equal.
+ * <p>Upstream compares UIDs as soon as two ages differ within one power of two, and goes on to the next criterion if
+ * they are equal. That order is not transitive, which Java's sort rejects, so here the UID is the last criterion.
  */
 final class DeletionOrder {
     private DeletionOrder() {}
@@ -27,10 +26,10 @@ final class DeletionOrder {
     private record Ranked(Pod pod, int neighbours) {}
 
     /**
-     * The pods to delete.
+     * Returns the pods to delete.
      *
      * @param pods the ReplicaSet's active pods
-     * @param related pods of all ReplicaSets of the same owner, which tell how crowded a node is
+     * @param related the pods of all ReplicaSets with the same owner, used to rank pods by co-located replicas
      */
     static List<Pod> choose(List<Pod> pods, Collection<Pod> related, int count, Instant now) {
         if (count >= pods.size()) {
@@ -72,7 +71,7 @@ final class DeletionOrder {
         };
     }
 
-    /** The power of two of an age in nanoseconds; -1 for none. */
+    /** Returns the base-2 logarithm of an age in nanoseconds, or -1 if there is no age. */
     private static int magnitude(@Nullable Instant from, Instant now) {
         long nanos = from == null ? 0 : Duration.between(from, now).toNanos();
         return nanos <= 0 ? -1 : 63 - Long.numberOfLeadingZeros(nanos);

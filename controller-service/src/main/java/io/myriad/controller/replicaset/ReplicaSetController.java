@@ -43,7 +43,7 @@ import io.myriad.controller.pods.PodWriter;
  * are not counted.
  */
 public final class ReplicaSetController implements LoopController {
-    /** The two kinds that work alike. */
+    /** The two kinds that share this implementation. */
     public enum Variant {
         REPLICA_SET(Resources.REPLICA_SETS, "ReplicaSet", "replicaset-controller"),
         REPLICATION_CONTROLLER(Resources.REPLICATION_CONTROLLERS, "ReplicationController", "replication-controller");
@@ -70,9 +70,7 @@ public final class ReplicaSetController implements LoopController {
     private final CountDelays countDelays = new CountDelays();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many are worked on at a time
-     */
+    /** @param workers the number of objects synced concurrently */
     public ReplicaSetController(Variant variant, int workers, ControllerContext context) {
         this.variant = variant;
         this.context = context;
@@ -93,7 +91,7 @@ public final class ReplicaSetController implements LoopController {
         return loop;
     }
 
-    /** Only what is counted has changed. */
+    /** Enqueues a workload with a batching delay, after a change that affects only its status counts. */
     private void count(ObjectKey key) {
         loop.enqueueAfter(key, countDelays.millis(key));
     }
@@ -141,12 +139,12 @@ public final class ReplicaSetController implements LoopController {
             throw failure;
         }
         if (acted) {
-            return Reconciler.DONE; // events of what was done bring the key back
+            return Reconciler.DONE; // the watch events of our writes requeue the key
         }
         return Availability.nextMillis(active, tree.path("spec").path("minReadySeconds").asInt(0), now);
     }
 
-    /** The pods of all workloads with the same controller, which tell how crowded nodes are. */
+    /** Returns the pods of all workloads with the same controller, used to rank pods by co-located replicas. */
     private List<Pod> related(CachedObject workload, List<Pod> own) {
         OwnerReference controller = workload.meta().controller();
         if (controller == null) {

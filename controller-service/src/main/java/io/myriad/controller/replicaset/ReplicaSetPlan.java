@@ -14,21 +14,21 @@ import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Pod;
 
 /**
- * What a ReplicaSet needs: how many pods to create, which to delete. Pure.
+ * The pod changes that a ReplicaSet needs.
  *
- * @param create pods to create
- * @param delete pods to delete
+ * @param create the number of pods to create
+ * @param delete the pods to delete
  */
 record ReplicaSetPlan(int create, List<Pod> delete) {
-    /** Pods created or deleted in one go at most; upstream's burst. */
+    /** Maximum number of pods created or deleted in one sync; upstream's {@code BurstReplicas}. */
     static final int BURST_MAX = 500;
     static final String REPLICA_FAILURE = "ReplicaFailure";
 
     /**
-     * Compares what is wanted with what there is.
+     * Compares the desired replicas with the active pods.
      *
-     * @param active the active pods it owns
-     * @param related pods of its siblings too
+     * @param active the active pods that the ReplicaSet owns
+     * @param related the pods of all ReplicaSets with the same owner
      */
     static ReplicaSetPlan of(int wanted, List<Pod> active, Collection<Pod> related, Instant now) {
         int surplus = active.size() - wanted;
@@ -41,10 +41,10 @@ record ReplicaSetPlan(int create, List<Pod> delete) {
     }
 
     /**
-     * The status that fits what there is, put into a copy of the old one.
+     * Returns a copy of the status with the current counts and conditions.
      *
      * @param replicaSet the whole object
-     * @param failure why pods could not be created or deleted, or empty
+     * @param failure the error from creating or deleting pods, or empty
      */
     static ObjectNode status(ObjectNode replicaSet, List<Pod> active, int terminating, String failure, Instant now) {
         JsonNode spec = replicaSet.path("spec");
@@ -81,7 +81,7 @@ record ReplicaSetPlan(int create, List<Pod> delete) {
         return status;
     }
 
-    /** The server leaves zeros out, so they are left out for comparing. */
+    /** Sets a count. Zero is omitted, as in the API server's encoding, so that statuses compare equal. */
     private static void count(ObjectNode status, String field, int value) {
         if (value == 0) {
             status.remove(field);

@@ -13,15 +13,15 @@ import io.myriad.control.informer.Index;
 import io.myriad.controller.model.ClaimingPod;
 
 /**
- * What is kept of a ResourceClaim.
+ * The cached fields of a ResourceClaim.
  *
- * @param podClaim for which claim of a pod it was generated, or empty
- * @param podName the pod that owns it, or empty
- * @param podUid the uid of that pod, or empty
+ * @param podClaim the name of the pod's claim entry that it was generated for, or empty
+ * @param podName the name of the owning pod, or empty
+ * @param podUid the UID of the owning pod, or empty
  * @param terminating whether it is being deleted
- * @param protectedByFinalizer whether it has the finalizer of those that are allocated
- * @param allocated whether it has devices
- * @param users who uses them
+ * @param protectedByFinalizer whether it has the delete-protection finalizer
+ * @param allocated whether it has an allocation
+ * @param users its {@code status.reservedFor}
  */
 record ClaimState(String namespace, String name, String podClaim, String podName, String podUid, boolean terminating,
         boolean protectedByFinalizer, boolean allocated, List<User> users) {
@@ -31,7 +31,7 @@ record ClaimState(String namespace, String name, String podClaim, String podName
             (key, claim) -> claim.podUid.isEmpty() ? List.of() : List.of(claim.podUid));
     private static final int USERS_MAX = 256;
 
-    /** Who uses a claim; of others than pods nothing is known here. */
+    /** A consumer in a claim's {@code reservedFor}. This controller handles only consumers that are pods. */
     record User(boolean pod, String name, String uid) {
         static User of(JsonNode reference) {
             return new User(
@@ -70,14 +70,14 @@ record ClaimState(String namespace, String name, String podClaim, String podName
         return users.stream().anyMatch(user -> user.uid.equals(pod.uid()));
     }
 
-    /** Whether a pod that was scheduled by somebody else has to be entered as a user. */
+    /** Whether a pod that bypassed the scheduler must still be added to {@code reservedFor}. */
     boolean needs(ClaimingPod pod) {
         return allocated && !isUsedBy(pod) && users.size() < USERS_MAX;
     }
 
     /**
-     * Removes users from a claim's status, and with the last one its devices: the next pod may run elsewhere. Returns whether anything
-     * has changed.
+     * Removes consumers from a claim's {@code reservedFor}, and deallocates the claim with the last one, since the next
+     * pod may run on another node. Returns whether the claim changed.
      */
     static boolean release(ObjectNode claim, Predicate<User> gone) {
         if (!(claim.path("status") instanceof ObjectNode status)) {

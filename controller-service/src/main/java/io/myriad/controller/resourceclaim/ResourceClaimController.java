@@ -38,8 +38,8 @@ import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 
 /**
- * Creates the ResourceClaims that pods want from templates, enters pods as their users, and releases claims whose users have
- * ended.
+ * Generates pods' ResourceClaims from templates, reserves claims for pods, and releases claims whose consumers have
+ * finished.
  */
 public final class ResourceClaimController implements LoopController {
     private static final GroupVersionResource CLAIMS = new GroupVersionResource("resource.k8s.io", "v1",
@@ -47,10 +47,10 @@ public final class ResourceClaimController implements LoopController {
     private static final GroupVersionResource TEMPLATES = new GroupVersionResource("resource.k8s.io", "v1",
             "resourceclaimtemplates");
     private static final String MANAGER = "ResourceClaimController";
-    /** Names have 63 characters; a hyphen and five random ones follow. */
+    /** Generated names are limited to 63 characters, including a hyphen and five random ones. */
     private static final int NAME_MAX = 57;
 
-    /** A pod or a claim that needs work. */
+    /** A work queue key: a pod or a claim. */
     private record Work(boolean pod, ObjectKey key) {}
 
     private final ControllerContext context;
@@ -60,9 +60,7 @@ public final class ResourceClaimController implements LoopController {
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final ControlLoop<Work> loop;
 
-    /**
-     * @param workers how many pods and claims are worked on at a time
-     */
+    /** @param workers the number of pods and claims synced concurrently */
     public ResourceClaimController(int workers, ControllerContext context) {
         this.context = context;
         this.events = context.recorder("resource_claim");
@@ -172,7 +170,10 @@ public final class ResourceClaimController implements LoopController {
         return claim != null && claim.podUid().equals(pod.uid());
     }
 
-    /** Makes a claim, unless it is there already and the pod does not say so yet. Returns its name, or null without a template. */
+    /**
+     * Creates a claim from its template, unless one exists that the pod's status does not list yet. Returns its name,
+     * or null if the template is missing.
+     */
     private @Nullable String generate(ClaimingPod pod, ObjectKey key, ClaimingPod.Claim claim) {
         for (ClaimState known : claims.byIndex(ClaimState.BY_POD, pod.uid())) {
             if (known.podClaim().equals(claim.name())) {
@@ -183,7 +184,7 @@ public final class ResourceClaimController implements LoopController {
         ObjectNode template = context.client()
                 .find(ApiPath.of(TEMPLATES).in(key.namespace()).named(claim.template()));
         if (template == null) {
-            // Its creation is noticed.
+            // No retry: creating the template requeues the pod.
             fail(pod, problem + "resource claim template \"" + claim.template()
                     + "\": resourceclaimtemplate.resource.k8s.io \"" + claim.template() + "\" not found");
             return null;
@@ -233,7 +234,9 @@ public final class ResourceClaimController implements LoopController {
         return object;
     }
 
-    /** The beginning of a claim's name. Where both names are too long together, each loses its share. */
+    /**
+     * Returns a claim's {@code generateName}. If it is too long, the pod and claim names are truncated proportionally.
+     */
     static String prefix(String pod, String claim) {
         String whole = pod + "-" + claim + "-";
         int length = whole.length();
@@ -258,7 +261,10 @@ public final class ResourceClaimController implements LoopController {
         return ApiPath.of(CLAIMS).in(claim.namespace()).named(claim.name());
     }
 
-    /** The scheduler enters the pods that it schedules; this is for those that chose their node themselves. */
+    /**
+     * Adds a pod to a claim's {@code reservedFor}. The scheduler does that for the pods that it binds; this covers pods
+     * created with a {@code nodeName}.
+     */
     private void reserve(ClaimingPod pod, ObjectKey key) {
         ClaimState known = claims.get(key);
         if (known == null || !known.needs(pod)) {
@@ -286,7 +292,7 @@ public final class ResourceClaimController implements LoopController {
         }
         ClaimingPod owner = known.podName().isEmpty() ? null : pod(new ObjectKey(key.namespace(), known.podName()));
         if (unused && !known.terminating() && owner != null && (owner.done() || !owner.uid().equals(known.podUid()))) {
-            // The garbage collector would do so too, but the pod may be kept for long.
+            // Do not wait for the garbage collector: the finished pod may be retained for a long time.
             ApiErrors.ignoreNotFound(() -> context.client().delete(path(key), DeleteOptions.DEFAULT));
         }
     }
@@ -304,7 +310,9 @@ public final class ResourceClaimController implements LoopController {
         }
     }
 
-    /** A pod that is not known may be new: the scheduler enters it before it is seen here. */
+    /**
+     * Whether a consumer has finished or is gone. A pod missing from the cache may be new, so the API server is asked.
+     */
     private boolean isGone(String namespace, ClaimState.User user) {
         if (!user.pod()) {
             return false;

@@ -1,4 +1,4 @@
-/** Creates ResourceClaims for pods from templates, and keeps track of who uses a claim. */
+/** Generates ResourceClaims for pods from templates, and tracks the consumers of each claim. */
 @NullMarked
 package io.myriad.controller.resourceclaim;
 

@@ -27,9 +27,9 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 
 /**
- * Keeps the status of quotas right: counts a quota's objects when the quota changes, when pods or services of its
- * namespace go, and every so often for everything else. The count is read from the server and written only on the version
- * of the quota that was there before it, so that what admission charges meanwhile is not lost.
+ * Recalculates the usage in a ResourceQuota's status: when the quota changes, when pods or services in its namespace go
+ * away, and periodically for all other resources. Objects are listed from the API server, and the update uses the
+ * quota's resource version from before the list, so usage that admission charges meanwhile is not lost.
  */
 public final class ResourceQuotaController implements LoopController {
     private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
@@ -37,7 +37,7 @@ public final class ResourceQuotaController implements LoopController {
     private static final Set<String> WHOLE = Set.of("pods", "services", "persistentvolumeclaims");
     private static final int WORKERS = 5;
     private static final int PAGE = 500;
-    /** Pods go in crowds: they are counted together. */
+    /** The batching delay, since pods are often deleted in bulk. */
     private static final long GATHER_MILLIS = 200;
     private static final long PERIOD_MILLIS = 30_000;
 
@@ -56,7 +56,7 @@ public final class ResourceQuotaController implements LoopController {
         context.informers().pods().addHandler(new InformerHandler<>() {
             @Override
             public void updated(ObjectKey key, Pod before, Pod now) {
-                // A changed spec may use less, or have left a scope.
+                // A finished pod uses no quota, and a changed spec may use less or have left a scope.
                 if (now.finished() && !before.finished() || now.meta().generation() != before.meta().generation()) {
                     recount(key.namespace());
                 }
@@ -97,7 +97,7 @@ public final class ResourceQuotaController implements LoopController {
         }
         ApiPath path = ApiPath.of(QUOTAS).in(key.namespace()).named(key.name());
         try {
-            // By a list, which the controller's role permits, of the one quota.
+            // Read the quota with a list, which the controller's role permits.
             List<ApiObject> found = context.client().list(ApiPath.of(QUOTAS).in(key.namespace()),
                     Selection.fields("metadata.name=" + key.name()), 1, "").items();
             if (found.isEmpty()) {
@@ -108,7 +108,7 @@ public final class ResourceQuotaController implements LoopController {
             if (Usage.same(quota.path("status"), status)) {
                 return PERIOD_MILLIS;
             }
-            // The version read before the count goes along: what was charged meanwhile makes this a conflict.
+            // The resource version from before the count turns a concurrent charge by admission into a conflict.
             quota.set("status", status);
             context.client().update(path.sub("status"), quota);
             return PERIOD_MILLIS;
@@ -146,7 +146,7 @@ public final class ResourceQuotaController implements LoopController {
         } while (!next.isEmpty());
     }
 
-    /** The resource of this name in a version that is served; null when there is none. */
+    /** Resolves a group resource to a served version. Returns null if there is none. */
     private @Nullable GroupVersionResource resource(String groupResource) {
         if (groupResource.indexOf('.') < 0) {
             return new GroupVersionResource("", "v1", groupResource);

@@ -13,7 +13,7 @@ import io.myriad.api.quota.ObjectUsage;
 import io.myriad.api.quota.QuotaScopes;
 import io.myriad.api.value.Quantity;
 
-/** What a quota's objects use together. Made for one count, used by one thread. */
+/** Accumulates the usage of a quota's objects. Each instance is used for one recalculation. Not thread-safe. */
 final class Usage {
     private static final String COUNT = "count/";
     private static final Set<String> PLAIN_COUNTS = Set.of("pods", "configmaps", "secrets", "resourcequotas",
@@ -27,7 +27,7 @@ final class Usage {
         this.spec = spec;
     }
 
-    /** The resources, such as {@code pods} or {@code deployments.apps}, whose objects a quota counts. */
+    /** Returns the resources whose objects a quota counts, such as {@code pods} or {@code deployments.apps}. */
     static Set<String> counted(JsonNode spec) {
         Set<String> resources = new TreeSet<>();
         for (String name : spec.path("hard").propertyNames()) {
@@ -51,14 +51,14 @@ final class Usage {
                 : "pods";
     }
 
-    /** Counts an object. */
+    /** Adds an object's usage if it matches the quota's scopes. */
     void add(String groupResource, JsonNode object) {
         if (QuotaScopes.match(spec, groupResource, object)) {
             ObjectUsage.of(groupResource, object).forEach((name, amount) -> used.merge(name, amount, Quantity::plus));
         }
     }
 
-    /** The status that the quota has to have. */
+    /** Returns the quota's computed status. */
     ObjectNode status() {
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         JsonNode hard = spec.path("hard");
@@ -73,7 +73,7 @@ final class Usage {
         return status;
     }
 
-    /** Whether a quota's status says the same. */
+    /** Whether a quota's status has the same amounts as the computed one. */
     static boolean same(JsonNode status, ObjectNode counted) {
         return sameAmounts(status.path("hard"), counted.path("hard"))
                 && sameAmounts(status.path("used"), counted.path("used"));

@@ -26,7 +26,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.NamespaceInfo;
 
-/** Keeps the ConfigMap {@code kube-root-ca.crt} of every active namespace as it should be. */
+/** Publishes the {@code kube-root-ca.crt} ConfigMap in every active namespace, and reverts changes to it. */
 public final class RootCaCertificatePublisher implements LoopController {
     private static final String CONFIG_MAP = "kube-root-ca.crt";
     private static final String KEY = "ca.crt";
@@ -34,7 +34,7 @@ public final class RootCaCertificatePublisher implements LoopController {
     private static final String DESCRIPTION = "The authorities by which a pod verifies the API server at its address "
             + "inside the cluster (kubernetes.default.svc). Not meant for anything else.";
     private static final int WORKERS = 8;
-    /** From a millisecond, twice as long each time. */
+    /** Exponential histogram buckets, starting at 1 ms. */
     private static final Duration[] BOUNDS = IntStream.range(0, 15).mapToObj(i -> Duration.ofMillis(1L << i))
             .toArray(Duration[]::new);
 
@@ -44,9 +44,7 @@ public final class RootCaCertificatePublisher implements LoopController {
     private final Informer<Boolean> configMaps;
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param authorities the certificates, PEM
-     */
+    /** @param authorities the root CA certificates in PEM format */
     public RootCaCertificatePublisher(String authorities, ControllerContext context) {
         this.context = context;
         this.authorities = authorities;
@@ -63,7 +61,7 @@ public final class RootCaCertificatePublisher implements LoopController {
         return loop;
     }
 
-    /** All that is kept of a ConfigMap is whether it says the right thing. */
+    /** Whether a ConfigMap has the expected content. Only this result is cached. */
     private Boolean isRight(ApiObject object) {
         JsonNode data = object.tree().path("data");
         return data.size() == 1 && data.has(KEY) && data.path(KEY).asString("").equals(authorities)

@@ -24,7 +24,7 @@ import io.myriad.controller.loop.LoopController;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Keeps the ClusterTrustBundle with the authorities that verify the API server, and no other one of this signer. */
+/** Publishes the ClusterTrustBundle with the API server's serving CAs, and deletes other bundles of this signer. */
 public final class TrustBundlePublisher implements LoopController {
     private static final String SIGNER = "kubernetes.io/kube-apiserver-serving";
     private static final int HASH_BYTES = 12;
@@ -32,13 +32,11 @@ public final class TrustBundlePublisher implements LoopController {
     private final ControllerContext context;
     private final String authorities;
     private final ObjectKey name;
-    /** The authorities in each. */
+    /** Caches the {@code spec.trustBundle} of each of the signer's bundles. */
     private final Informer<String> bundles;
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param authorities the certificates, PEM
-     */
+    /** @param authorities the CA certificates in PEM format */
     public TrustBundlePublisher(String authorities, ControllerContext context) {
         this.context = context;
         this.authorities = authorities;

@@ -30,8 +30,9 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
 /**
- * Deletes the Secrets with tokens that clusters once made for each service account, if nobody has used them for a year:
- * first they are marked as invalid, and go after another year. Looks for them once a day, at the API server, as hardly any cluster has them.
+ * Cleans up auto-generated legacy service account token Secrets. A token that is unused for the clean-up period (a year
+ * by default) is marked invalid, and deleted after another period. Few clusters have such Secrets, so they are listed
+ * from the API server once a day rather than watched.
  */
 public final class LegacyTokenCleaner implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(LegacyTokenCleaner.class);
@@ -46,9 +47,7 @@ public final class LegacyTokenCleaner implements LoopController {
     private final Duration unused;
     private final ControlLoop<String> loop;
 
-    /**
-     * @param unused how long a token must not have been used
-     */
+    /** @param unused the time without use after which a token is cleaned up */
     public LegacyTokenCleaner(Duration unused, ControllerContext context) {
         this.context = context;
         this.unused = unused;
@@ -60,14 +59,12 @@ public final class LegacyTokenCleaner implements LoopController {
         return loop;
     }
 
-    /** What is to be done with a Secret, judging by itself. */
+    /** The action for a Secret, based on its own metadata only. */
     enum Verdict {
         KEEP, MARK, DELETE
     }
 
-    /**
-     * @param limit what was created or used on this day or later is in use
-     */
+    /** @param limit the cutoff; a token created or used on this day or later is kept */
     static Verdict verdict(JsonNode metadata, Instant limit) {
         LocalDate day = LocalDate.ofInstant(limit, ZoneOffset.UTC);
         JsonNode labels = metadata.path("labels");
@@ -99,7 +96,7 @@ public final class LegacyTokenCleaner implements LoopController {
         JsonNode tracking = context.client().find(TRACKING);
         LocalDate since = tracking == null ? null : date(tracking.path("data").path("since"));
         if (since == null || limit.isBefore(since.plusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC))) {
-            return PERIOD_MILLIS; // uses before that day left no trace
+            return PERIOD_MILLIS; // token usage has not been tracked for long enough
         }
         for (ApiObject secret : list(Resources.SECRETS, "",
                 Selection.fields("type=kubernetes.io/service-account-token"))) {
@@ -112,7 +109,7 @@ public final class LegacyTokenCleaner implements LoopController {
         return PERIOD_MILLIS;
     }
 
-    /** Whether the service account lists it, which those that users make are not. */
+    /** Whether a token Secret is auto-generated, that is, listed in its service account's {@code secrets}. */
     private boolean isGenerated(ApiObject secret, JsonNode metadata) {
         JsonNode annotations = metadata.path("annotations");
         String name = annotations.path("kubernetes.io/service-account.name").asString("");

@@ -19,7 +19,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.NamespaceInfo;
 
-/** Makes sure that every active namespace has its service account {@code default}. */
+/** Ensures that every active namespace has a ServiceAccount named {@code default}. */
 public final class ServiceAccountController implements LoopController {
     private static final String DEFAULT = "default";
     private static final int WORKERS = 8;

@@ -27,8 +27,8 @@ import io.myriad.controller.loop.LoopController;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Writes a token into each Secret of type {@code kubernetes.io/service-account-token}, with the authorities that verify the API server and the namespace, and deletes
- * those whose account is gone. A token that is there is left alone.
+ * Populates each Secret of type {@code kubernetes.io/service-account-token} with a token, the root CA and the
+ * namespace, and deletes those whose service account is gone. An existing token is not replaced.
  */
 public final class ServiceAccountTokenController implements LoopController {
     private static final String TYPE = "kubernetes.io/service-account-token";
@@ -37,21 +37,21 @@ public final class ServiceAccountTokenController implements LoopController {
     private static final Index<TokenSecret> BY_ACCOUNT = new Index<>("account",
             (key, secret) -> List.of(key.namespace() + "/" + secret.account()));
 
-    /** What is kept of a Secret; not what is secret. */
+    /** The cached fields of a token Secret, which exclude its data. */
     private record TokenSecret(ObjectKey key, String uid, String account, String accountUid, boolean complete) {}
 
     private final ControllerContext context;
     private final ServiceAccountTokenSigner signer;
-    /** Base64; empty for none. */
+    /** The base64-encoded root CA certificates, or empty. */
     private final String authorities;
     private final Informer<String> accounts;
     private final Informer<TokenSecret> secrets;
     private final ControlLoop<ObjectKey> loop;
 
     /**
-     * @param key signs the tokens
-     * @param authorities the certificates that verify the API server, PEM; empty: none are written
-     * @throws IllegalArgumentException for a key that cannot sign tokens
+     * @param key the key that signs the tokens
+     * @param authorities the root CA certificates in PEM format, or empty to omit them
+     * @throws IllegalArgumentException if the key cannot sign tokens
      */
     public ServiceAccountTokenController(PrivateKey key, String authorities, int workers, ControllerContext context) {
         this.context = context;
@@ -99,7 +99,7 @@ public final class ServiceAccountTokenController implements LoopController {
         }
         String accountUid = accounts.get(key.namespace(), secret.account());
         if (!isOf(secret, accountUid)) {
-            // A new account may not be known yet: what follows cannot be undone.
+            // The cache may lack a new account, and deleting the Secret cannot be undone, so ask the API server.
             accountUid = uidOf(ApiPath.of(Resources.SERVICE_ACCOUNTS).in(key.namespace()).named(secret.account()));
         }
         ApiPath path = ApiPath.of(Resources.SECRETS).in(key.namespace()).named(key.name());
@@ -116,7 +116,7 @@ public final class ServiceAccountTokenController implements LoopController {
         return accountUid != null && (secret.accountUid().isEmpty() || secret.accountUid().equals(accountUid));
     }
 
-    /** The uid of an account, null when there is none. */
+    /** Reads a service account's UID from the API server. Returns null if it does not exist. */
     private @Nullable String uidOf(ApiPath account) {
         ObjectNode found = context.client().find(account);
         return found == null ? null : found.path("metadata").path("uid").asString("");
@@ -127,7 +127,7 @@ public final class ServiceAccountTokenController implements LoopController {
         ObjectNode metadata = secret.withObject("metadata");
         if (complete(secret) || !metadata.path("uid").asString("").equals(known.uid())
                 || !metadata.path("annotations").path(ACCOUNT_NAME).asString("").equals(known.account())) {
-            return; // Its change is on the way here.
+            return; // The cache is stale; the pending watch event requeues the Secret.
         }
         metadata.withObject("annotations").put(ACCOUNT_UID, accountUid);
         ObjectNode data = secret.withObject("data");

@@ -14,8 +14,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
 /**
- * Signs the tokens that are kept in Secrets. Unlike those that are asked for, they have no end and no audience: they are worth as much as their Secret, which the API
- * server looks up each time. Claims and their names are upstream's.
+ * Signs legacy, Secret-based service account tokens. Unlike tokens from the TokenRequest API, they have no expiry or
+ * audience: they are valid as long as their Secret exists, which the API server checks on each use. The claims match
+ * upstream's.
  */
 final class ServiceAccountTokenSigner {
     private static final String ISSUER = "kubernetes/serviceaccount";
@@ -24,7 +25,7 @@ final class ServiceAccountTokenSigner {
     private final JWSSigner signer;
     private final JWSHeader header;
 
-    /** @throws IllegalArgumentException for a key that cannot sign tokens */
+    /** @throws IllegalArgumentException if the key cannot sign tokens */
     ServiceAccountTokenSigner(PrivateKey key) {
         try {
             this.signer = switch (key) {

@@ -21,12 +21,12 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
-/** Keeps a ServiceCIDR from being deleted while Services have addresses that only it contains. */
+/** Blocks the deletion of a ServiceCIDR while it has allocated IPs that no other ServiceCIDR covers. */
 public final class ServiceCidrController implements LoopController {
     private static final String READY = "Kubernetes Service CIDR is ready";
     private static final String IN_USE = "There are still IPAddresses referencing the ServiceCIDR, please remove them or "
             + "create a new ServiceCIDR";
-    /** API servers must have heard of the deletion before the range goes. */
+    /** Gives all API servers time to observe the deletion before the finalizer is removed. */
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final int WORKERS = 5;
 

@@ -13,11 +13,11 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
 /**
- * What is kept of a ServiceCIDR.
+ * The cached fields of a ServiceCIDR.
  *
- * @param deleted when its deletion was requested, or null
+ * @param deleted its deletion timestamp, or null
  * @param protectedByFinalizer whether it has the controller's finalizer
- * @param ready the message of its condition Ready, behind the status
+ * @param ready the status of its Ready condition, followed by the message
  */
 record ServiceRange(String name, List<Cidr> ranges, @Nullable Instant deleted, boolean protectedByFinalizer,
         String ready) {
@@ -40,10 +40,10 @@ record ServiceRange(String name, List<Cidr> ranges, @Nullable Instant deleted, b
     }
 
     /**
-     * Whether no address would be left without a range: others contain it, or all the addresses in use.
+     * Whether this ServiceCIDR can be deleted: other ones cover either its CIDRs or all its allocated IPs.
      *
-     * @param all all ranges
-     * @param used the addresses that Services have
+     * @param all all ServiceCIDRs
+     * @param used the allocated Service IPs
      */
     boolean isDispensable(Collection<ServiceRange> all, Collection<Cidr> used) {
         List<ServiceRange> others = all.stream().filter(one -> !one.name.equals(name)).toList();

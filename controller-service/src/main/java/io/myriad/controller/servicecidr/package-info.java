@@ -1,4 +1,4 @@
-/** Keeps ranges of Service addresses as long as Services need them. */
+/** Protects ServiceCIDRs from deletion while Services use their addresses. */
 @NullMarked
 package io.myriad.controller.servicecidr;
 

@@ -6,11 +6,11 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
-/** The object from which a claim wants its volume to be filled. Pure. */
+/** The data source from which a claim's volume is populated. */
 record DataSource(String group, String kind, String name) {
     static final String SNAPSHOT_GROUP = "snapshot.storage.k8s.io";
 
-    /** The source of a claim, or null if it wants an empty volume. */
+    /** Returns a claim's data source, or null if it has none. */
     static @Nullable DataSource of(JsonNode claim) {
         JsonNode spec = claim.path("spec");
         JsonNode source = spec.path(spec.hasNonNull("dataSourceRef") ? "dataSourceRef" : "dataSource");
@@ -25,9 +25,9 @@ record DataSource(String group, String kind, String name) {
     boolean isSnapshot() { return group.equals(SNAPSHOT_GROUP) && kind.equals("VolumeSnapshot"); }
 
     /**
-     * Why a claim cannot be a clone of another, or empty.
+     * Returns why a claim cannot be cloned from the source claim, or empty if it can.
      *
-     * @param volume the volume of the source, or null
+     * @param volume the source's volume, or null
      */
     static String cloneProblem(VolumeClaim clone, @Nullable VolumeClaim source, @Nullable Volume volume) {
         if (source == null) {

@@ -29,16 +29,15 @@ import io.myriad.controller.model.StorageClass;
 import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
-/**
- * Makes the volumes of StorageClasses whose provisioner is {@value #NAME}, resizes them, and deletes those that are
- * released.
- */
+/** Provisions, expands and deletes the volumes of StorageClasses whose provisioner is {@value #NAME}. */
 public final class SimulatedProvisioner implements Controller {
     static final String NAME = "simulated.myriad.io";
     private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final int WORKERS = 8;
-    /** How often a data source that cannot be used is checked again. Snapshots are not watched: their CRD is optional. */
+    /**
+     * How often a data source that cannot be used is checked again. Snapshots are not watched: their CRD is optional.
+     */
     private static final long SOURCE_POLL_MILLIS = 1_000;
     /** The name of a data source is not validated, and must not change the meaning of a field selector. */
     private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9.-]{1,253}");
@@ -53,7 +52,7 @@ public final class SimulatedProvisioner implements Controller {
     private final EventRecorder recorder;
     private final ControlLoop<ObjectKey> claimLoop;
     private final ControlLoop<ObjectKey> volumeLoop;
-    /** The UID and the last event of each claim that waits for its data source, so that polling repeats no event. */
+    /** The UID and last event of each claim that waits for its data source, so that polling does not repeat events. */
     private final Map<ObjectKey, String> reported = new ConcurrentHashMap<>();
 
     public SimulatedProvisioner(ControllerContext context) {
@@ -87,7 +86,10 @@ public final class SimulatedProvisioner implements Controller {
         return CompletableFuture.allOf(claimLoop.stop(graceMillis), volumeLoop.stop(graceMillis));
     }
 
-    /** The binder writes the provisioner's name into claims that need a volume, the scheduler the node that needs it. */
+    /**
+     * Provisions or expands a claim's volume. The binder annotates such claims with the provisioner, and the scheduler
+     * with the selected node.
+     */
     private long provide(ObjectKey key) {
         String lastReport = reported.remove(key);
         VolumeClaim claim = claims.get(key);
@@ -139,7 +141,7 @@ public final class SimulatedProvisioner implements Controller {
         return Reconciler.DONE;
     }
 
-    /** Why a claim or a snapshot cannot be the source of a claim, or empty. */
+    /** Returns why a claim or snapshot cannot be used as a data source, or empty if it can. */
     private String problem(VolumeClaim claim, DataSource source) {
         String namespace = claim.meta().namespace();
         String problem;

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.controller.model.Node;
 
-/** The volume that is made for a claim. Pure. */
+/** Builds the PersistentVolume that is provisioned for a claim. */
 final class SimulatedVolume {
     private SimulatedVolume() {}
 
@@ -19,9 +19,9 @@ final class SimulatedVolume {
     }
 
     /**
-     * The volume, as large as the claim wants it.
+     * Returns a volume with the claim's requested size.
      *
-     * @param node the node that the scheduler has selected, or null
+     * @param node the node that the scheduler selected, or null
      */
     static ObjectNode of(JsonNode claim, JsonNode storageClass, @Nullable Node node) {
         ObjectNode volume = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind",

@@ -10,23 +10,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Chooses the labels that a node needs to use a new volume. Pure. */
+/** Chooses the topology of a new volume: the node labels in its node affinity. */
 final class VolumeTopology {
     /** Labels of the selected node that are always required. Real nodes cannot mount simulated volumes. */
     private static final List<String> KEYS = List.of("myriad.io/simulated", "topology.kubernetes.io/zone");
-    /** The claim of a StatefulSet ends with the set's name and the ordinal of its pod. */
+    /** The name of a StatefulSet's claim ends with the set's name and the pod's ordinal. */
     private static final Pattern ORDINAL = Pattern.compile("([^-]*)-(\\d{1,9})$");
-    /** How many combinations of one term are used. */
+    /** Maximum number of label combinations considered per topology term. */
     private static final long COMBINATIONS_MAX = 1 << 20;
     private static final String EXPRESSIONS = "matchLabelExpressions";
 
     private VolumeTopology() {}
 
     /**
-     * The topology of the selected node if the class allows it, else one of the allowed combinations.
+     * Returns the selected node's topology if the class allows it, otherwise one of the allowed combinations.
      *
-     * @param allowed the {@code allowedTopologies} of the class
-     * @param node the labels of the selected node, or null
+     * @param allowed the class's {@code allowedTopologies}
+     * @param node the selected node's labels, or null
      */
     static Map<String, String> choose(String claimName, JsonNode allowed, @Nullable Map<String, String> node) {
         Map<String, String> chosen = new LinkedHashMap<>();
@@ -50,7 +50,10 @@ final class VolumeTopology {
         return chosen;
     }
 
-    /** Consecutive for the pods of a StatefulSet, and the same for all claims of one of its pods. */
+    /**
+     * Returns a number for spreading volumes: consecutive for the pods of a StatefulSet, and equal for all claims of
+     * one pod.
+     */
     private static long spread(String claimName) {
         Matcher member = ORDINAL.matcher(claimName);
         return member.find()

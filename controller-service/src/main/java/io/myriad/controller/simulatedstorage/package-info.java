@@ -1,4 +1,4 @@
-/** Plays the driver of a storage system: makes and deletes volumes that hold no data. */
+/** A simulated storage driver: provisions and deletes volumes that hold no data. */
 @NullMarked
 package io.myriad.controller.simulatedstorage;
 

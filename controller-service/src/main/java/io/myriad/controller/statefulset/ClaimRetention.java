@@ -10,11 +10,11 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.model.Pod;
 
 /**
- * When the claims of a StatefulSet's pods are deleted. The garbage collector does it, if the claim is owned by what goes:
- * by the StatefulSet, or by the pod once it is to be scaled down. Pure.
+ * A StatefulSet's {@code persistentVolumeClaimRetentionPolicy}. It is implemented with owner references: the garbage
+ * collector deletes a claim that is owned by the StatefulSet, or by a pod that is being scaled down.
  *
- * @param withSet whether they go with the StatefulSet
- * @param withPod whether they go with a pod that is scaled down
+ * @param withSet whether {@code whenDeleted} is Delete
+ * @param withPod whether {@code whenScaled} is Delete
  */
 record ClaimRetention(boolean withSet, boolean withPod) {
     static ClaimRetention of(JsonNode policy) {
@@ -22,15 +22,16 @@ record ClaimRetention(boolean withSet, boolean withPod) {
                 policy.path("whenScaled").asString("").equals("Delete"));
     }
 
-    /** Whether a claim is still that of a former pod of this name, and about to go with it. */
+    /** Whether a claim is stale: still owned by a previous pod of this name, and about to be garbage-collected. */
     boolean leftover(List<OwnerReference> owners, String pod) {
         return withPod && owners.stream().anyMatch(owner -> isPod(owner, pod));
     }
 
     /**
-     * Whether a claim has the owners it should have. One that seems to be somebody else's is left alone.
+     * Whether a claim's owner references match the policy. A claim that appears to belong to another object counts as
+     * matching.
      *
-     * @param condemned whether the pod is to be scaled down
+     * @param condemned whether the pod is being scaled down
      */
     boolean fits(List<OwnerReference> owners, ObjectReference set, Pod pod, boolean condemned) {
         boolean bySet = false;
@@ -40,7 +41,7 @@ record ClaimRetention(boolean withSet, boolean withPod) {
             boolean isSet = isSet(owner, set);
             if (isSet && !owner.uid().equals(set.uid())
                     || isPod(owner, pod.meta().name()) && !owner.uid().equals(pod.meta().uid())) {
-                return true; // of a former StatefulSet or pod of this name
+                return true; // owned by a previous StatefulSet or pod of this name
             }
             bySet |= owner.uid().equals(set.uid());
             byPod |= owner.uid().equals(pod.meta().uid());
@@ -52,7 +53,7 @@ record ClaimRetention(boolean withSet, boolean withPod) {
         return controlled && bySet == wantsSet(condemned) && byPod == wantsPod(condemned);
     }
 
-    /** The owners that a claim should have, given those it has. */
+    /** Returns a claim's desired owner references, given its current ones. */
     List<OwnerReference> owners(List<OwnerReference> owners, ObjectReference set, Pod pod, boolean condemned) {
         List<OwnerReference> wanted = new ArrayList<>(owners);
         wanted.removeIf(owner -> isSet(owner, set) || isPod(owner, pod.meta().name()));
@@ -67,12 +68,12 @@ record ClaimRetention(boolean withSet, boolean withPod) {
         return wanted;
     }
 
-    /** The owners of a new claim. */
+    /** Returns the owner references of a new claim. */
     List<OwnerReference> owners(ObjectReference set) {
         return withSet ? List.of(controller(set)) : List.of();
     }
 
-    /** Whether something else controls the claim, so that this policy cannot hold. */
+    /** Whether another controller owns the claim, so that this policy cannot be applied. */
     boolean contested(List<OwnerReference> owners, ObjectReference set, Pod pod) {
         return (withSet || withPod) && owners.stream().anyMatch(
                 owner -> owner.controller() && !isSet(owner, set) && !isPod(owner, pod.meta().name()));

@@ -25,9 +25,12 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.VolumeClaim;
 
-/** The claims of one StatefulSet's pods: looks them up, creates them, and keeps their owners as the retention policy wants them. */
+/**
+ * Manages the PersistentVolumeClaims of one StatefulSet's pods: looks them up, creates them, and sets their owner
+ * references according to the retention policy.
+ */
 final class PodClaims implements StatefulSetPlan.ClaimStates {
-    /** What is the same for all StatefulSets. */
+    /** The dependencies shared by all StatefulSets. */
     record Access(ApiClient client, Informer<VolumeClaim> informer, EventRecorder recorder) {}
 
     private final Access access;
@@ -73,7 +76,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
         return claim == null ? null : claim.object();
     }
 
-    /** Creates the claims that a pod lacks. Fails when one is being deleted: the pod has to wait for the next. */
+    /** Creates a pod's missing claims. Fails if one is terminating, since the pod must wait for a new claim. */
     CompletableFuture<Void> create(int ordinal) {
         List<CompletableFuture<?>> created = new ArrayList<>(set.claimTemplates().size());
         for (JsonNode template : set.claimTemplates()) {
@@ -98,7 +101,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
         }
         Throwable cause = error.getCause() == null ? error : error.getCause();
         if (cause instanceof StatusException refused && refused.status().reason() == StatusReason.ALREADY_EXISTS) {
-            return null; // only not seen yet
+            return null; // it exists, but is not in the cache yet
         }
         access.recorder.record(Event.warning(owner, "FailedCreate", "Create Claim " + claim + " for Pod " + pod
                 + " in StatefulSet " + set.name() + " failed error: " + cause.getMessage()));
@@ -125,7 +128,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
         return claim;
     }
 
-    /** Gives the pod's claims the owners they should have. */
+    /** Updates the owner references of a pod's claims to match the retention policy. */
     void mend(Pod pod) {
         for (CachedObject claim : existing(set.ordinal(pod))) {
             if (set.retention().contested(claim.meta().owners(), owner, pod)) {

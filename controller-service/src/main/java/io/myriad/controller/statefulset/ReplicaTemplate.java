@@ -9,13 +9,13 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.history.Revision;
 import io.myriad.controller.pods.PodWriter;
 
-/** Makes the pods of a StatefulSet: each has its name, its labels and its claims. Pure. */
+/** Builds the pods of a StatefulSet, each with its own name, identity labels and claims. */
 final class ReplicaTemplate {
     static final String INDEX = "apps.kubernetes.io/pod-index";
 
     private ReplicaTemplate() {}
 
-    /** The pod with this ordinal, of this revision's template. */
+    /** Builds the pod with the given ordinal from a revision's template. */
     static ObjectNode pod(ObjectReference owner, StatefulSetView set, JsonNode serviceName, Revision revision,
             int ordinal) {
         String name = set.podName(ordinal);
@@ -33,12 +33,12 @@ final class ReplicaTemplate {
         return pod;
     }
 
-    /** The labels by which a pod is found. */
+    /** Sets the pod name and pod index labels. */
     static void identify(ObjectNode labels, String name, int ordinal) {
         labels.put(StatefulSetPlan.POD_NAME, name).put(INDEX, Integer.toString(ordinal));
     }
 
-    /** The volumes of the claims come in place of the template's of the same names. */
+    /** Returns the pod's volumes. Those from claim templates replace pod template volumes of the same name. */
     private static ArrayNode volumes(StatefulSetView set, JsonNode others, int ordinal) {
         ArrayNode volumes = JsonNodeFactory.instance.arrayNode();
         for (JsonNode template : set.claimTemplates()) {

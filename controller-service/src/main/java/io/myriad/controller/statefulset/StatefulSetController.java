@@ -61,9 +61,7 @@ public final class StatefulSetController implements LoopController {
     private final CountDelays countDelays = new CountDelays();
     private final ControlLoop<ObjectKey> loop;
 
-    /**
-     * @param workers how many are worked on at a time
-     */
+    /** @param workers the number of objects synced concurrently */
     public StatefulSetController(int workers, ControllerContext context) {
         this.context = context;
         this.sets = context.informers().statefulSets();
@@ -87,7 +85,9 @@ public final class StatefulSetController implements LoopController {
         return loop;
     }
 
-    /** A pod waits for the claim of its predecessor to go, so that it gets one of its own. */
+    /**
+     * Enqueues a StatefulSet when a claim is deleted, since a new pod waits for its predecessor's stale claim to go.
+     */
     private final class ClaimHandler implements InformerHandler<VolumeClaim> {
         @Override
         public void deleted(ObjectKey key, VolumeClaim last) {
@@ -117,7 +117,7 @@ public final class StatefulSetController implements LoopController {
         ObjectNode tree = object.tree();
         StatefulSetView set = StatefulSetView.of(tree);
         List<Pod> owned = claimer.claim(object, pod -> set.ordinal(pod) >= 0);
-        // The next pod of an ordered one waits for the status of the last, so that this must not be late.
+        // No batching delay for OrderedReady, where each pod waits for the status of the previous one.
         countDelays.counted(key, set.ordered() ? 0 : owned.size());
         Instant now = context.clock().instant();
         JsonNode status = tree.path("status");
@@ -160,7 +160,7 @@ public final class StatefulSetController implements LoopController {
         }
     }
 
-    /** The work on one StatefulSet. */
+    /** One sync of a StatefulSet. */
     private final class Work {
         private final ObjectKey key;
         private final ObjectReference owner;
@@ -169,7 +169,7 @@ public final class StatefulSetController implements LoopController {
         private final Revision current;
         private final Revision newest;
         private final PodClaims podClaims;
-        /** The uids of pods that were deleted for the update. */
+        /** The UIDs of the pods that this sync deleted for a rolling update. */
         private final Set<String> replaced = new HashSet<>();
 
         Work(ObjectKey key, ObjectReference owner, ObjectNode tree, StatefulSetView set, Revision current,
@@ -216,12 +216,14 @@ public final class StatefulSetController implements LoopController {
                     pod -> deleted.add(key, pod));
         }
 
-        /** Corrects what users have changed, or what an adopted pod lacks. */
+        /**
+         * Repairs a pod's identity labels and claim owners, which users may have changed or an adopted pod may lack.
+         */
         private void mend(Pod pod) {
             String name = pod.meta().name();
             podClaims.mend(pod);
             if (!set.wants(set.ordinal(pod))) {
-                return; // it is about to go
+                return; // the pod is condemned
             }
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
             ObjectNode metadata = patch.putObject("metadata").put("uid", pod.meta().uid());
@@ -232,7 +234,7 @@ public final class StatefulSetController implements LoopController {
         }
     }
 
-    /** The words in which events of StatefulSets speak of pods. */
+    /** Formats the messages of a StatefulSet's pod events. */
     private static final class EventWording implements PodWriter.Wording {
         @Override
         public String done(String verb, ObjectReference owner, String pod) {

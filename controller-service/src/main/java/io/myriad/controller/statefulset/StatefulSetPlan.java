@@ -9,38 +9,38 @@ import java.util.TreeMap;
 import io.myriad.controller.model.Pod;
 
 /**
- * What is to be done for a StatefulSet now, in this order; what fails ends it. An ordered StatefulSet does one thing at a
- * time, and only if all pods before are available. Pure.
+ * The next actions for a StatefulSet, executed in this order until one fails. With OrderedReady there is one action at
+ * a time, and only if all preceding pods are available. Has no side effects.
  *
- * @param ended pods to delete because their containers have ended
- * @param mended pods whose labels, or whose claims' owners, are not as they should be
- * @param pending pods that may wait for claims that do not exist
- * @param missing ordinals of the pods to create
- * @param condemned pods to delete because there are too many
- * @param outdated pods to delete because their template is not the newest
+ * @param ended the failed or succeeded pods to delete
+ * @param mended the pods whose identity labels or claim owners need repair
+ * @param pending the pending pods, which may be waiting for missing claims
+ * @param missing the ordinals of the pods to create
+ * @param condemned the pods to delete for scaling down
+ * @param outdated the pods to delete for the rolling update
  */
 record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, List<Integer> missing,
         List<Pod> condemned, List<Pod> outdated) {
     /** The label that names a pod's revision. */
     static final String REVISION = "controller-revision-hash";
     static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
-    /** Pods created or deleted in one go at most. */
+    /** Maximum number of pods created or deleted in one sync. */
     static final int BURST_MAX = 500;
 
-    /** What the plan needs to know of the claims of pods. */
+    /** The state of pods' claims, as needed for planning. */
     interface ClaimStates {
-        /** Whether a claim of the pod that is to be created is about to be deleted with its predecessor. */
+        /** Whether the pod with this ordinal has a stale claim, which is about to be deleted with its previous pod. */
         boolean leftover(int ordinal);
 
-        /** Whether the owners of the pod's claims are as the retention policy wants them. */
+        /** Whether the owner references of the pod's claims match the retention policy. */
         boolean fit(Pod pod);
     }
 
     /**
-     * Compares what is wanted with what there is.
+     * Compares the desired state with the existing pods.
      *
-     * @param pods the pods it owns
-     * @param newest the name of the newest revision
+     * @param pods the pods that the StatefulSet owns
+     * @param newest the name of the update revision
      */
     static StatefulSetPlan of(StatefulSetView set, Collection<Pod> pods, ClaimStates claims, String newest,
             Instant now) {
@@ -52,9 +52,9 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
         private final ClaimStates claims;
         private final String newest;
         private final Instant now;
-        /** The pods that are wanted, by ordinal. */
+        /** The pods within the desired ordinal range, by ordinal. */
         private final TreeMap<Integer, Pod> replicas = new TreeMap<>();
-        /** The pods that are not, by ordinal. */
+        /** The condemned pods, outside the desired ordinal range, by ordinal. */
         private final TreeMap<Integer, Pod> surplus = new TreeMap<>();
         private final StatefulSetPlan plan = new StatefulSetPlan(new ArrayList<>(), new ArrayList<>(),
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -91,7 +91,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
             return plan;
         }
 
-        /** Sees to it that a pod is there and well; returns whether the next one may be seen to. */
+        /** Plans the actions for one ordinal. Returns whether an OrderedReady set may proceed to the next. */
         private boolean keep(int ordinal) {
             Pod pod = replicas.get(ordinal);
             if (pod == null) {
@@ -118,7 +118,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
             return true;
         }
 
-        /** Deletes the last pod once it is well, unless it is the only one that is not. */
+        /** Deletes the highest condemned pod if it is healthy, or if it is the only unhealthy one. */
         private void shrink() {
             Pod last = surplus.lastEntry().getValue();
             boolean only = surplus.headMap(surplus.lastKey()).values().stream().allMatch(this::available);
@@ -127,14 +127,14 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
             }
         }
 
-        /** Deletes outdated pods, from the last to the partition, as many as may be unavailable. */
+        /** Deletes outdated pods from the highest ordinal down to the partition, within {@code maxUnavailable}. */
         private void update() {
             long available = replicas.values().stream().filter(this::available).count();
             List<Pod> outdated = replicas.tailMap(set.start() + set.partition(), true).descendingMap().values().stream()
                     .filter(pod -> !pod.meta().terminating() && !pod.finished()
                             && !newest.equals(pod.meta().labels().get(REVISION)))
                     .toList();
-            // Those that are not available are no loss.
+            // Deleting unavailable pods does not reduce availability.
             outdated.stream().filter(pod -> !available(pod)).forEach(plan.outdated::add);
             outdated.stream().filter(this::available)
                     .limit(Math.max(0, set.maxUnavailable() - (set.replicas() - available)))

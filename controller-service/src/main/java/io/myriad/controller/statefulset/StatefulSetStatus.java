@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.controller.model.Pod;
 
-/** Counts the pods of a StatefulSet. Pure. */
+/** Computes the status of a StatefulSet from its pods. */
 final class StatefulSetStatus {
     private static final List<String> COUNTS = List.of("replicas", "readyReplicas", "availableReplicas",
             "currentReplicas", "updatedReplicas");
@@ -17,12 +17,12 @@ final class StatefulSetStatus {
     private StatefulSetStatus() {}
 
     /**
-     * Puts the status that fits what there is into the tree of a StatefulSet.
+     * Writes the current counts and revisions into the StatefulSet's status.
      *
-     * @param current the name of the revision that the update began with
-     * @param newest the name of the newest revision
-     * @param replaced uids of the pods that were deleted just now for the update
-     * @return whether the status has changed
+     * @param current the name of the current revision, from which the update started
+     * @param newest the name of the update revision
+     * @param replaced the UIDs of the pods that this sync deleted for the update
+     * @return whether the status changed
      */
     static boolean update(ObjectNode tree, StatefulSetView set, Collection<Pod> pods, String current, String newest,
             Set<String> replaced, Instant now) {

@@ -10,19 +10,18 @@ import io.myriad.controller.model.IntOrPercent;
 import io.myriad.controller.model.Pod;
 
 /**
- * What the controller needs to know of a StatefulSet.
+ * The fields of a StatefulSet that the controller uses.
  *
- * @param name its name
  * @param start the ordinal of its first pod
- * @param replicas the pods wanted
- * @param ordered whether pods start and stop one after the other rather than all at once
- * @param rolling whether the controller replaces outdated pods, rather than the user by deleting them
- * @param partition so many pods, from the first, keep the former template
- * @param maxUnavailable pods that an update may take away at a time
- * @param minReadySeconds how long a pod has to be ready to count as available
- * @param historyLimit unused revisions that are kept
+ * @param replicas the desired number of pods
+ * @param ordered whether the pod management policy is OrderedReady rather than Parallel
+ * @param rolling whether the update strategy is RollingUpdate rather than OnDelete
+ * @param partition the number of pods, from the first, that stay at the current revision
+ * @param maxUnavailable the number of pods that may be unavailable during an update
+ * @param minReadySeconds how long a pod must be ready to count as available
+ * @param historyLimit the number of unused revisions to retain
  * @param claimTemplates its {@code volumeClaimTemplates}
- * @param retention what happens to the claims
+ * @param retention its claim retention policy
  */
 record StatefulSetView(String name, int start, int replicas, boolean ordered, boolean rolling, int partition,
         int maxUnavailable, int minReadySeconds, int historyLimit, List<JsonNode> claimTemplates,
@@ -50,17 +49,17 @@ record StatefulSetView(String name, int start, int replicas, boolean ordered, bo
         return name + "-" + ordinal;
     }
 
-    /** The name of a pod's claim from a template. */
+    /** Returns the name of the claim for a claim template and a pod ordinal. */
     String claimName(JsonNode template, int ordinal) {
         return template.path("metadata").path("name").asString("") + "-" + podName(ordinal);
     }
 
-    /** The ordinal of a pod, -1 when its name is not one of this StatefulSet's pods. */
+    /** Returns a pod's ordinal, or -1 if its name does not belong to this StatefulSet. */
     int ordinal(Pod pod) {
         return ordinal(name, pod.meta().name());
     }
 
-    /** The ordinal in the name of a StatefulSet's pod, -1 when it has none. */
+    /** Parses the ordinal from the name of a StatefulSet's pod. Returns -1 if the name does not match. */
     static int ordinal(String set, String pod) {
         if (!pod.startsWith(set + "-")) {
             return -1;
@@ -73,7 +72,7 @@ record StatefulSetView(String name, int start, int replicas, boolean ordered, bo
         return ordinal <= Integer.MAX_VALUE ? (int) ordinal : -1;
     }
 
-    /** Whether a pod of this ordinal is wanted. */
+    /** Whether an ordinal is within the desired range. */
     boolean wants(int ordinal) {
         return ordinal >= start && ordinal - start < replicas;
     }

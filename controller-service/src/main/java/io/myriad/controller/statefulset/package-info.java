@@ -1,4 +1,4 @@
-/** Maintains the pods of StatefulSets, which have fixed names, an order, and storage of their own. */
+/** The StatefulSet controller: maintains ordered pods with stable names and their own storage. */
 @NullMarked
 package io.myriad.controller.statefulset;
 

@@ -10,13 +10,13 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
 /**
- * What is kept of a StorageVersionMigration.
+ * The cached fields of a StorageVersionMigration.
  *
- * @param group the group of the resource that is migrated
- * @param resource its plural
- * @param running whether it is its turn
+ * @param group the API group of the migrated resource
+ * @param resource the resource's plural name
+ * @param running whether its Running condition is true
  * @param over whether it has succeeded or failed
- * @param version objects that have changed since need no migration; 0 as long as it is not known
+ * @param version the resource version at its start, or 0 if not yet set; objects written since need no migration
  */
 record Migration(String name, Instant created, String group, String resource, boolean running, boolean over,
         long version) {
@@ -36,7 +36,7 @@ record Migration(String name, Instant created, String group, String resource, bo
         return group.equals(other.group) && resource.equals(other.resource);
     }
 
-    /** Whether it may begin: a resource is migrated once at a time, the oldest migration first. */
+    /** Whether this migration may start. Migrations of one resource run one at a time, oldest first. */
     boolean isNext(Collection<Migration> all) {
         return all.stream().filter(other -> other.isOfSameResource(this) && !(other.over && !other.running))
                 .min(Comparator.comparing((Migration one) -> !one.running).thenComparing(Migration::created)

@@ -32,8 +32,9 @@ import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Conditions;
 
 /**
- * Carries out StorageVersionMigrations: an empty patch makes the API server write an object in today's version and with today's
- * key. What has changed since the beginning needs none, so that a new leader goes on where the last one was.
+ * Runs StorageVersionMigrations: an empty patch makes the API server rewrite an object with the current storage version
+ * and encryption key. Objects written since the start are skipped, so a new leader resumes where the previous one
+ * stopped.
  */
 public final class StorageVersionMigrator implements LoopController {
     private static final GroupVersionResource MIGRATIONS = new GroupVersionResource("storagemigration.k8s.io", "v1",
@@ -41,7 +42,7 @@ public final class StorageVersionMigrator implements LoopController {
     private static final Set<String> VERBS = Set.of("update", "patch", "list");
     private static final Set<StatusReason> TRANSIENT = Set.of(StatusReason.SERVER_TIMEOUT, StatusReason.TIMEOUT,
             StatusReason.TOO_MANY_REQUESTS, StatusReason.SERVICE_UNAVAILABLE, StatusReason.INTERNAL_ERROR);
-    /** A new custom resource may not be served yet. */
+    /** How long to wait for a resource to appear in discovery, since a new custom resource may not be served yet. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int WORKERS = 5;
     private static final int PAGE = 500;
@@ -75,7 +76,7 @@ public final class StorageVersionMigrator implements LoopController {
         return again[0] ? Reconciler.RETRY : Reconciler.DONE;
     }
 
-    /** Takes the next step. Returns false if it has to wait. */
+    /** Performs the next step of a migration. Returns false if it must wait. */
     private boolean advance(String name) {
         ApiPath path = ApiPath.of(MIGRATIONS).named(name);
         ObjectNode object = context.client().get(path);
@@ -139,7 +140,7 @@ public final class StorageVersionMigrator implements LoopController {
         put(status, "Succeeded", "True", "StorageVersionMigrationSucceeded", "Migration completed");
     }
 
-    /** Returns why an object can't be written at all, or null. */
+    /** Rewrites one object. Returns the error if that fails permanently, otherwise null. */
     private @Nullable StatusException rewrite(Discovery.ApiResource resource, ApiObject object) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode().put("apiVersion", resource.name().apiVersion())
                 .put("kind", resource.kind().kind());
@@ -153,7 +154,7 @@ public final class StorageVersionMigrator implements LoopController {
             if (TRANSIENT.contains(reason)) {
                 throw e;
             }
-            // A later write has migrated it.
+            // On Conflict or NotFound, a later write has migrated or deleted the object.
             return reason == StatusReason.CONFLICT || reason == StatusReason.NOT_FOUND ? null : e;
         }
     }
@@ -168,7 +169,7 @@ public final class StorageVersionMigrator implements LoopController {
                 .put("message", message);
     }
 
-    /** Null for a built-in resource. */
+    /** Returns the resource's CustomResourceDefinition, or null for a built-in resource. */
     private @Nullable ObjectNode definition(Migration migration) {
         return context.client().find(definitionPath(migration));
     }
@@ -186,7 +187,10 @@ public final class StorageVersionMigrator implements LoopController {
         }
     }
 
-    /** Old versions are forgotten, unless the definition has changed meanwhile. */
+    /**
+     * Updates the CRD's status after a migration. Old {@code storedVersions} are dropped unless the CRD changed
+     * meanwhile.
+     */
     private void finishDefinition(Migration migration, boolean succeeded) {
         ObjectNode definition = definition(migration);
         if (definition == null) {

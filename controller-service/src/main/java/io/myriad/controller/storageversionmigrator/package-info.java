@@ -1,4 +1,4 @@
-/** Rewrites all objects of a resource as the API server stores them today. */
+/** Rewrites all objects of a resource in the current storage version. */
 @NullMarked
 package io.myriad.controller.storageversionmigrator;
 

@@ -9,17 +9,18 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Taint;
 import io.myriad.controller.model.Toleration;
 
-/** Says when a pod must leave its node. Pure. */
+/** Computes when a pod must be evicted for the NoExecute taints of its node. */
 final class Eviction {
     private Eviction() {}
 
     /**
-     * When the pod is to be deleted, or null when it may stay for ever. A time in the past means now.
+     * Returns when to delete the pod, or null if it may stay indefinitely. A time in the past means now.
      *
-     * <p>Toleration seconds count from when the taint was added, or from when the pod was created if that was later; both
-     * are in the API, so that a new leader comes to the same time. (Upstream counts from when its process noticed.)
+     * <p>Toleration seconds count from when the taint was added, or from the pod's creation if that was later. Both are
+     * stored in the API, so a new leader computes the same time. (Upstream counts from when its process noticed the
+     * taint.)
      *
-     * @param noticed stands in for taints that do not say when they were added
+     * @param noticed the fallback for taints without {@code timeAdded}
      */
     static @Nullable Instant deadline(Pod pod, List<Taint> taints, Instant noticed) {
         Instant earliest = null;
@@ -41,7 +42,7 @@ final class Eviction {
         return earliest;
     }
 
-    /** The first toleration that fits counts, whatever others say: upstream's rule. */
+    /** Returns the first matching toleration. As upstream, later ones are ignored. */
     private static @Nullable Toleration first(List<Toleration> tolerations, Taint taint) {
         for (Toleration toleration : tolerations) {
             if (toleration.tolerates(taint)) {

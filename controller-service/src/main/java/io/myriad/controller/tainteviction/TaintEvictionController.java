@@ -24,7 +24,7 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Taint;
 import io.myriad.controller.pods.Disruption;
 
-/** Watches NoExecute taints and deletes pods when their time on a tainted node is over. */
+/** Watches NoExecute taints, and deletes pods that do not tolerate them or whose toleration has expired. */
 public final class TaintEvictionController implements LoopController {
     private static final int WORKERS = 16;
     private static final Disruption DISRUPTION = new Disruption("DeletionByTaintManager",
@@ -34,7 +34,7 @@ public final class TaintEvictionController implements LoopController {
     private final Informer<Pod> pods;
     private final Informer<Node> nodes;
     private final EventRecorder recorder;
-    /** Pods that are to go later, and when that was first noticed. */
+    /** The pods with a scheduled eviction, and when it was first noticed. */
     private final Map<ObjectKey, Instant> scheduled = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 

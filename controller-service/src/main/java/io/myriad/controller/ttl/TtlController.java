@@ -16,15 +16,15 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 
 /**
- * Annotates nodes with the time for which their kubelets may keep Secrets and ConfigMaps. When the cluster has grown, a node learns of it after its next
- * change: nobody is in a hurry.
+ * Annotates nodes with the TTL for which their kubelets may cache Secrets and ConfigMaps. After the cluster's size
+ * changes, each node is updated lazily, on its next change.
  */
 public final class TtlController implements LoopController {
     private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
     private static final int WORKERS = 5;
 
     private final ControllerContext context;
-    /** The annotation's value; empty without. */
+    /** Caches each node's TTL annotation, or empty if it has none. */
     private final Informer<String> nodes;
     private final ControlLoop<ObjectKey> loop;
     private CacheTtl ttl = CacheTtl.SMALLEST;

@@ -1,4 +1,4 @@
-/** Tells kubelets how long they may keep Secrets and ConfigMaps. */
+/** Tells kubelets how long they may cache Secrets and ConfigMaps. */
 @NullMarked
 package io.myriad.controller.ttl;
 

@@ -7,11 +7,11 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Timestamps;
 
-/** When a Job is to be deleted. Pure. */
+/** Computes when a finished Job's TTL expires. */
 final class Expiry {
     private Expiry() {}
 
-    /** Null for a Job that goes on, has no time to live, or is being deleted. */
+    /** Returns the expiry time, or null if the Job is unfinished, has no TTL, or is being deleted. */
     static @Nullable Instant of(JsonNode job) {
         JsonNode seconds = job.path("spec").path("ttlSecondsAfterFinished");
         if (!seconds.isNumber() || job.path("metadata").has("deletionTimestamp")) {

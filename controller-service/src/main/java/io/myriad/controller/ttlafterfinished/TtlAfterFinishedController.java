@@ -20,9 +20,9 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
 
-/** Deletes finished Jobs when their {@code ttlSecondsAfterFinished} is over. */
+/** Deletes finished Jobs when their {@code ttlSecondsAfterFinished} expires. */
 public final class TtlAfterFinishedController implements LoopController {
-    /** 100 ms, twice as long each time. */
+    /** Exponential histogram buckets, starting at 100 ms. */
     private static final Duration[] BOUNDS = IntStream.range(0, 14).mapToObj(i -> Duration.ofMillis(100L << i))
             .toArray(Duration[]::new);
 
@@ -31,7 +31,7 @@ public final class TtlAfterFinishedController implements LoopController {
     private final ControlLoop<ObjectKey> loop;
     private final Timer delay;
 
-    /** @param workers how many Jobs are worked on at a time */
+    /** @param workers the number of Jobs synced concurrently */
     public TtlAfterFinishedController(int workers, ControllerContext context) {
         this.context = context;
         this.jobs = context.informers().jobs();
@@ -61,7 +61,7 @@ public final class TtlAfterFinishedController implements LoopController {
         return Math.max(0, Duration.between(context.clock().instant(), expiry).toMillis());
     }
 
-    /** Somebody may just have given the Job more time: the server knows. */
+    /** Rereads the Job from the API server before deleting it, since its TTL may just have been extended. */
     private void deleteIfExpired(ObjectKey key) {
         ApiPath path = ApiPath.of(Resources.JOBS).in(key.namespace()).named(key.name());
         ObjectNode fresh = context.client().get(path);

@@ -44,8 +44,9 @@ import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
 /**
- * Keeps a VolumeAttachment for each volume and node that need each other. The volume's driver attaches it, and the
- * node's status then tells the kubelet. Drivers whose CSIDriver says so need no attachments.
+ * Maintains a VolumeAttachment for each CSI volume and each node whose pods use it. The driver attaches the volume, and
+ * the node's {@code volumesAttached} then informs the kubelet. Drivers whose CSIDriver has
+ * {@code attachRequired: false} are skipped.
  */
 public final class AttachDetachController implements LoopController {
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
@@ -53,9 +54,9 @@ public final class AttachDetachController implements LoopController {
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
     private static final String WAITING = "Waiting for detach for volume ";
     private static final int WORKERS = 8;
-    /** After this time, pods are told that the driver does not answer. */
+    /** The timeout after which pods get an event that the driver has not attached the volume. */
     private static final long ATTACH_NANOS = TimeUnit.MINUTES.toNanos(2);
-    /** After this time, a node that is not ready keeps a volume no longer. */
+    /** The timeout after which a volume is force-detached from a node that is not ready. */
     private static final long UNMOUNT_NANOS = TimeUnit.MINUTES.toNanos(6);
     private static final long LOOK_AGAIN_MILLIS = 10_000;
 
@@ -67,12 +68,12 @@ public final class AttachDetachController implements LoopController {
     private final VolumeAttachments attachments;
     private final Informer<Boolean> drivers;
     private final Informer<NodeVolumes> nodeVolumes;
-    /** What nodes with attachments said last, which have been deleted: their machines may run on. */
+    /** The last volume status of deleted nodes that have attachments, since their machines may still be running. */
     private final Map<String, NodeVolumes> deletedNodes = new ConcurrentHashMap<>();
     private final EventRecorder recorder;
-    /** Since when attachments wait: new ones for their driver, those that nobody needs for their node. */
+    /** When each attachment started waiting: a new one for its driver, an unneeded one for its node to unmount. */
     private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
-    /** Why volumes are not attached, by node and attachment. Pods are told once. */
+    /** The last attach failure by node and attachment, so that each is reported to the pods only once. */
     private final Map<String, Map<String, String>> failures = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
@@ -90,7 +91,7 @@ public final class AttachDetachController implements LoopController {
         this.recorder = context.recorder("attachdetach-controller");
         this.loop = new ControlLoop<>(context, WORKERS, this::concerned, this::reconcile);
         this.attachments = new VolumeAttachments(context.client(), informers, new AttachmentHandler());
-        // A driver may begin to need attachments, or need them no longer.
+        // A CSIDriver change may alter whether attachments are required.
         drivers.addHandler(InformerHandler.ofKey(key -> concerned().forEach(loop::enqueue)));
         nodeVolumes.addHandler(new NodeHandler());
         pods.addHandler(new PodHandler());
@@ -109,7 +110,7 @@ public final class AttachDetachController implements LoopController {
         return loop;
     }
 
-    /** The nodes of the pods that use a claim have work. */
+    /** Enqueues the nodes of the pods that use a claim. */
     private void wakeUsers(ObjectKey claim) {
         pods.byIndex(ClusterInformers.PODS_BY_CLAIM, claim.toString())
                 .forEach(pod -> loop.enqueue(ObjectKey.of(pod.nodeName())));
@@ -135,7 +136,7 @@ public final class AttachDetachController implements LoopController {
             wake(last);
         }
 
-        /** Other nodes may wait for the volume. */
+        /** Enqueues an attachment's node, and any other nodes that may be waiting for its volume. */
         private void wake(Attachment attachment) {
             loop.enqueue(ObjectKey.of(attachment.node()));
             Volume volume = volumes.get("", attachment.volume());
@@ -169,7 +170,7 @@ public final class AttachDetachController implements LoopController {
         }
     }
 
-    /** Pods with claims reach a node, end or go. */
+    /** Enqueues a node when a pod with claims is bound to it, finishes or is deleted. */
     private final class PodHandler implements InformerHandler<Pod> {
         @Override
         public void added(ObjectKey key, Pod now, boolean initial) {
@@ -231,7 +232,7 @@ public final class AttachDetachController implements LoopController {
                 unneeded.add(attachment);
             }
         }
-        // The kubelet hears first. If it has mounted one in the meantime, its answer says so.
+        // Update the node's status before detaching. The response shows if the kubelet has mounted a volume meanwhile.
         NodeVolumes answer = known == null ? null : report(node, known, attached, needed.values());
         for (Attachment attachment : unneeded) {
             if (isHeld(attachment, answer)) {
@@ -243,7 +244,7 @@ public final class AttachDetachController implements LoopController {
         return waits ? LOOK_AGAIN_MILLIS : Reconciler.DONE;
     }
 
-    /** What the pods of a node need, by the name of the attachment. */
+    /** Returns the volumes that a node's pods need, by attachment name. */
     private Map<String, NeededVolume> needed(String node) {
         Map<String, NeededVolume> needed = new LinkedHashMap<>();
         for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_NODE, node)) {
@@ -265,7 +266,7 @@ public final class AttachDetachController implements LoopController {
         return needed;
     }
 
-    /** Begins to attach what is missing; returns whether something has to wait for another node. */
+    /** Starts attaching the missing volumes. Returns whether the node must be checked again later. */
     private boolean attach(String node, Map<String, NeededVolume> needed, Map<String, Attachment> there) {
         boolean waits = false;
         Map<String, String> before = failures.getOrDefault(node, Map.of());
@@ -285,7 +286,7 @@ public final class AttachDetachController implements LoopController {
                 }
             } else if (attachment == null && !attachments.attach(volume, node)) {
                 waits = true;
-                // Who uses it may change while the pod waits, which is no news.
+                // Keep the first message: a change of the volume's other users needs no new event.
                 String known = before.getOrDefault(name, "");
                 List<String> others = attachments.otherNodes(volume, node);
                 if (!others.isEmpty()) {
@@ -323,16 +324,18 @@ public final class AttachDetachController implements LoopController {
     }
 
     /**
-     * Whether a node has yet to give up a volume that its pods need no longer.
+     * Whether an unneeded volume may still be mounted on its node, and so must not be detached yet.
      *
-     * @param known what the node says, null when it has been deleted
+     * @param known the node's volume status, or null if the node was deleted
      */
     private boolean isHeld(Attachment attachment, @Nullable NodeVolumes known) {
         NodeVolumes last = known == null ? deletedNodes.get(attachment.node()) : known;
         return (last == null || last.inUse().contains(uniqueName(attachment))) && !mayForce(attachment);
     }
 
-    /** Whether the node will never say that it is done with the volume. */
+    /**
+     * Whether a volume may be force-detached: its node is out of service, or is not ready after the unmount timeout.
+     */
     private boolean mayForce(Attachment attachment) {
         Node node = nodes.get("", attachment.node());
         if (node != null && node.taints().stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE))) {
@@ -346,7 +349,10 @@ public final class AttachDetachController implements LoopController {
         return now - waitingSince.computeIfAbsent(attachment.name(), any -> now);
     }
 
-    /** Tells the kubelet what it may mount, and pods what has been attached; returns what the node says now. */
+    /**
+     * Updates the node's {@code volumesAttached} and records attach events on the pods. Returns the node's new volume
+     * status.
+     */
     private @Nullable NodeVolumes report(String node, NodeVolumes known, List<String> attached,
             Collection<NeededVolume> needed) {
         if (Set.copyOf(known.attached()).equals(Set.copyOf(attached))) {

@@ -13,17 +13,17 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.controller.model.Volume;
 
 /**
- * A volume of a CSI driver that a node needs.
+ * A CSI volume that a node needs.
  *
- * @param volume the PersistentVolume
- * @param driver its driver
- * @param handle its name for the driver
- * @param exclusive whether only one node at a time may have it
+ * @param volume the name of the PersistentVolume
+ * @param driver its CSI driver
+ * @param handle its volume handle
+ * @param exclusive whether it can be attached to only one node at a time
  */
 record AttachedVolume(String volume, String driver, String handle, boolean exclusive) {
     private static final Pattern ATTACHMENT = Pattern.compile("csi-[0-9a-f]{64}");
 
-    /** Null for volumes that no CSI driver has. */
+    /** Returns null if the volume is not a CSI volume. */
     static @Nullable AttachedVolume of(@Nullable Volume volume) {
         if (volume == null) {
             return null;
@@ -37,24 +37,27 @@ record AttachedVolume(String volume, String driver, String handle, boolean exclu
                         csi.path("volumeHandle").asString(""), !shared);
     }
 
-    /** Whether a VolumeAttachment is called as those that this controller makes. Others belong to their creators. */
+    /**
+     * Whether a VolumeAttachment's name has the format that this controller generates. Others are left to their
+     * creators.
+     */
     static boolean hasAttachment(String name) {
         return ATTACHMENT.matcher(name).matches();
     }
 
-    /** The name by which kubelets know the volume. */
+    /** Returns the unique volume name that kubelets use. */
     String uniqueName() {
         return "kubernetes.io/csi/" + driver + "^" + handle;
     }
 
-    /** The name of its VolumeAttachment, which kubelets look for. */
+    /** Returns the name of its VolumeAttachment for a node, which the kubelet looks up. */
     String attachmentTo(String node) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest((handle + driver + node).getBytes(StandardCharsets.UTF_8));
             return "csi-" + HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every JDK has it
+            throw new IllegalStateException(e); // every JDK supports SHA-256
         }
     }
 }

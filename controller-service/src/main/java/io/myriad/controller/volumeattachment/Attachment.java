@@ -3,13 +3,11 @@ package io.myriad.controller.volumeattachment;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What matters of a VolumeAttachment.
+ * The cached fields of a VolumeAttachment.
  *
- * @param name its name
- * @param node the node
- * @param volume the PersistentVolume
+ * @param volume the name of the PersistentVolume
  * @param attached whether the driver has attached it
- * @param error why the driver could not attach it, or empty
+ * @param error the driver's attach error, or empty
  * @param terminating whether it is being detached
  */
 record Attachment(String name, String node, String volume, boolean attached, String error,

@@ -6,10 +6,9 @@ import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.model.Pod;
 
 /**
- * A volume that pods of a node need.
+ * A volume that pods on a node need.
  *
- * @param volume the volume
- * @param claim the claim by which they use it
- * @param pods the pods
+ * @param claim the claim through which they use it
+ * @param pods the pods that use it
  */
 record NeededVolume(AttachedVolume volume, ObjectKey claim, List<Pod> pods) {}

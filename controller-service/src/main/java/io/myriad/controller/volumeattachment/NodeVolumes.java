@@ -6,10 +6,10 @@ import java.util.List;
 import io.myriad.api.codec.ObjectView;
 
 /**
- * What a node's status says of attached volumes.
+ * The volume fields of a node's status.
  *
- * @param attached those that its kubelet may mount
- * @param inUse those that it has mounted
+ * @param attached {@code volumesAttached}, which the kubelet may mount
+ * @param inUse {@code volumesInUse}, which the kubelet has mounted
  */
 record NodeVolumes(List<String> attached, List<String> inUse) {
     static final NodeVolumes NONE = new NodeVolumes(List.of(), List.of());
@@ -19,7 +19,7 @@ record NodeVolumes(List<String> attached, List<String> inUse) {
         ObjectView attached = status.at("volumesAttached");
         ObjectView inUse = status.at("volumesInUse");
         if (attached.isEmpty() && inUse.isEmpty()) {
-            return NONE; // one for the many nodes without any
+            return NONE; // shared by the many nodes without volumes
         }
         List<String> attachedNames = new ArrayList<>();
         attached.forEach(volume -> attachedNames.add(volume.at("name").text()));

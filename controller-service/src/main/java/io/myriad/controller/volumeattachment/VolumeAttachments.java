@@ -23,8 +23,8 @@ import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.model.ClusterInformers;
 
 /**
- * The VolumeAttachments of this controller. An exclusive volume never gets two, even when workers want it for several
- * nodes at the same time: both nodes would write to it. Thread-safe.
+ * Manages this controller's VolumeAttachments. An exclusive volume never gets two, even if workers request it for
+ * several nodes concurrently, since both nodes would write to it. Thread-safe.
  */
 final class VolumeAttachments {
     private static final GroupVersionResource RESOURCE = new GroupVersionResource("storage.k8s.io", "v1",
@@ -34,9 +34,9 @@ final class VolumeAttachments {
 
     private final ApiClient client;
     private final Informer<Attachment> informer;
-    /** Exclusive volumes that some worker is attaching. */
+    /** The exclusive volumes that a worker is currently attaching. */
     private final Set<String> beingAttached = ConcurrentHashMap.newKeySet();
-    /** What was created for exclusive volumes and has not been seen yet. */
+    /** The created attachments of exclusive volumes that the informer has not observed yet. */
     private final ConsistencyStore<String> created = new ConsistencyStore<>();
 
     VolumeAttachments(ApiClient client, ClusterInformers informers, InformerHandler<Attachment> handler) {
@@ -62,13 +62,13 @@ final class VolumeAttachments {
         return informer.byIndex(BY_NODE, node);
     }
 
-    /** The other nodes that have the volume, or are about to get it or to lose it. */
+    /** Returns the other nodes that have an attachment for the volume, in any state. */
     List<String> otherNodes(AttachedVolume volume, String node) {
         return informer.byIndex(BY_VOLUME, volume.volume()).stream().map(Attachment::node)
                 .filter(other -> !other.equals(node)).toList();
     }
 
-    /** Has a volume attached; returns false when it is exclusive and another node may have it. */
+    /** Creates a volume's attachment. Returns false if the volume is exclusive and may be attached to another node. */
     boolean attach(AttachedVolume volume, String node) {
         if (!volume.exclusive()) {
             create(volume, node);
@@ -82,7 +82,7 @@ final class VolumeAttachments {
                 return false;
             }
             created.wrote(volume.volume(), informer, create(volume, node));
-            created.seen(volume.volume()); // forgets what the informer was faster with
+            created.seen(volume.volume()); // drops the entry if the informer has already observed the write
             return true;
         } finally {
             beingAttached.remove(volume.volume());

@@ -1,4 +1,4 @@
-/** Has the volumes of CSI drivers attached to the nodes whose pods use them, and detached again. */
+/** The attach/detach controller: attaches CSI volumes to the nodes whose pods use them, and detaches them again. */
 @NullMarked
 package io.myriad.controller.volumeattachment;
 

@@ -5,7 +5,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.JsonValues;
 
-/** How volumes and claims say that they belong together. Pure: changes trees, and tells whether it did. */
+/**
+ * Edits the fields and annotations that bind volumes and claims. The methods modify the given objects, without API
+ * requests, and most return whether anything changed.
+ */
 final class Binding {
     static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
     static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
@@ -33,7 +36,9 @@ final class Binding {
         return true;
     }
 
-    /** Gives the volume to the claim. One that its maker had reserved for the claim does not count as bound by us. */
+    /**
+     * Sets a volume's {@code claimRef}. A volume that its creator pre-bound is not marked as bound by the controller.
+     */
     static boolean claimVolume(ObjectNode volume, ObjectNode claim) {
         JsonNode wanted = claim.path("metadata");
         JsonNode reference = volume.path("spec").path("claimRef");
@@ -54,7 +59,10 @@ final class Binding {
         return true;
     }
 
-    /** Takes the volume back from a claim that has another one. It stays reserved for the claim if its maker had said so. */
+    /**
+     * Unbinds a volume from a claim that is bound to another one. A volume that its creator pre-bound stays reserved
+     * for the claim's name.
+     */
     static void release(ObjectNode volume) {
         if (has(volume, BOUND_BY_CONTROLLER)) {
             volume.withObject("spec").remove("claimRef");
@@ -64,7 +72,7 @@ final class Binding {
         }
     }
 
-    /** Gives the claim the volume. */
+    /** Sets a claim's {@code volumeName} and binding annotations. */
     static boolean bindClaim(ObjectNode claim, String volume) {
         boolean changed = false;
         if (!claim.path("spec").path("volumeName").asString("").equals(volume)) {
@@ -81,7 +89,7 @@ final class Binding {
         return changed;
     }
 
-    /** The phase of a claim without a volume. */
+    /** Sets the phase of an unbound claim, and clears the status fields that come from a volume. */
     static boolean setPhase(ObjectNode claim, String phase) {
         ObjectNode before = claim.withObject("status").deepCopy();
         claim.withObject("status").put("phase", phase).remove("accessModes");
@@ -90,7 +98,10 @@ final class Binding {
         return !JsonValues.equal(before, claim.path("status"));
     }
 
-    /** The status of a claim that has this volume. Its size is that of the volume at first; who resizes it says more. */
+    /**
+     * Sets the status of a bound claim. The capacity is copied from the volume only at first; later the resizer updates
+     * it.
+     */
     static boolean setBound(ObjectNode claim, ObjectNode volume) {
         ObjectNode status = claim.withObject("status");
         ObjectNode before = status.deepCopy();

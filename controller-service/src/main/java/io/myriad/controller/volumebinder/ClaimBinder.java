@@ -28,10 +28,10 @@ import io.myriad.controller.model.StorageClass;
 import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Finds a volume for each claim, or has one made. */
+/** Binds each claim to a matching volume, or requests dynamic provisioning. */
 final class ClaimBinder implements LoopController {
     private static final int WORKERS = 8;
-    /** What upstream leaves to the driver that took the place of a built-in plugin. */
+    /** Maps migrated in-tree volume plugins to the CSI drivers that replace them. */
     private static final Map<String, String> MIGRATED = Map.of("kubernetes.io/aws-ebs", "ebs.csi.aws.com",
             "kubernetes.io/azure-disk", "disk.csi.azure.com", "kubernetes.io/azure-file", "file.csi.azure.com",
             "kubernetes.io/gce-pd", "pd.csi.storage.gke.io", "kubernetes.io/cinder", "cinder.csi.openstack.org",
@@ -44,7 +44,7 @@ final class ClaimBinder implements LoopController {
     private final Informer<Pod> pods;
     private final EventRecorder recorder;
     private final VolumeWrites<ObjectKey> writes;
-    /** Free volumes that a claim is getting, which the cache does not show yet. */
+    /** The volumes that are being bound to a claim but still appear available in the cache. */
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final ControlLoop<ObjectKey> loop;
 
@@ -70,7 +70,7 @@ final class ClaimBinder implements LoopController {
         });
     }
 
-    /** Wakes the claim that a volume belongs to. */
+    /** Enqueues the claim that a changed volume references. */
     private final class VolumeHandler implements InformerHandler<Volume> {
         @Override
         public void added(ObjectKey key, Volume now, boolean initial) {
@@ -126,7 +126,7 @@ final class ClaimBinder implements LoopController {
         return Reconciler.DONE;
     }
 
-    // ---- claims that take any volume ------------------------------------------------------------------------
+    // ---- claims without a volume name
 
     private void findVolume(VolumeClaim claim, ObjectNode tree) {
         StorageClass storageClass = claim.className() == null ? null : classes.get("", claim.className());
@@ -180,7 +180,7 @@ final class ClaimBinder implements LoopController {
                 .min(Comparator.comparing(Volume::offer, VolumeOffer.BEST_FIRST)).orElse(null);
     }
 
-    /** The newest of those that are the default. */
+    /** Returns the newest default StorageClass, or null. */
     private @Nullable StorageClass defaultClass() {
         return classes.values().stream().filter(StorageClass::isDefault)
                 .min(Comparator.comparing((StorageClass one) -> one.object().meta().created()).reversed()
@@ -198,7 +198,7 @@ final class ClaimBinder implements LoopController {
                         + (waiting.size() > 1 ? "s " : " ") + String.join(",", waiting) + " to be scheduled"));
     }
 
-    /** Tells the provisioner of the class that it is wanted. */
+    /** Annotates a claim for the external provisioner of its class. */
     private void provision(VolumeClaim claim, ObjectNode tree, @Nullable StorageClass storageClass) {
         if (storageClass == null) {
             failProvisioning(claim, "storageclass.storage.k8s.io \"" + claim.className() + "\" not found");
@@ -224,7 +224,7 @@ final class ClaimBinder implements LoopController {
         recorder.record(Event.warning(claim.object().reference(), "ProvisioningFailed", why));
     }
 
-    // ---- claims that name their volume ----------------------------------------------------------------------
+    // ---- claims with a volume name
 
     private void bindToWanted(VolumeClaim claim, ObjectNode tree) {
         Volume volume = volumes.get("", claim.volumeName());
@@ -271,7 +271,7 @@ final class ClaimBinder implements LoopController {
         }
     }
 
-    // ---- writing --------------------------------------------------------------------------------------------
+    // ---- writing
 
     private void pending(VolumeClaim claim, ObjectNode tree) {
         if (Binding.setPhase(tree, "Pending")) {
@@ -279,7 +279,10 @@ final class ClaimBinder implements LoopController {
         }
     }
 
-    /** The volume first: it decides which of two claims gets it. Whatever has been written already is left as it is. */
+    /**
+     * Binds a claim and a volume, skipping steps that are already done. The volume is updated first, which decides
+     * between competing claims.
+     */
     private void bind(VolumeClaim claim, ObjectNode tree, Volume chosen) {
         ObjectKey key = claim.meta().key();
         ObjectNode volume = chosen.object().tree();

@@ -17,11 +17,11 @@ import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
 /**
- * Brings claims and volumes together: {@link ClaimBinder} works on claims, {@link VolumeReclaimer} on volumes. Claims that
- * found no volume are tried again when their class gets one or changes.
+ * Binds claims and volumes: {@link ClaimBinder} syncs claims, and {@link VolumeReclaimer} syncs volumes. Unbound claims
+ * are retried when their storage class changes or gets an available volume.
  */
 public final class VolumeBinderController implements Controller {
-    /** Volumes may come in crowds, and each could wake all claims that wait. */
+    /** The batching delay: volumes may be created in bulk, and each could requeue all pending claims. */
     private static final long GATHER_MILLIS = 200;
 
     private final ControllerContext context;

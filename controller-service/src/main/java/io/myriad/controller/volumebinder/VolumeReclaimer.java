@@ -18,7 +18,7 @@ import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Keeps the phases of volumes, and does what their reclaim policy says when their claims are gone. */
+/** Maintains the phase of volumes, and applies their reclaim policy once their claims are gone. */
 final class VolumeReclaimer implements LoopController {
     private static final int WORKERS = 8;
 
@@ -84,7 +84,7 @@ final class VolumeReclaimer implements LoopController {
         } else if (claimed.equals(key.name())) {
             writes.phase(key, tree, "Bound", "");
         } else if (claimed.isEmpty()) {
-            warnOfMode(volume, tree); // the claim is being bound to it
+            warnOfMode(volume, tree); // the claim is being bound to this volume
         } else if (Binding.has(tree, Binding.PROVISIONED_BY) && policy(tree).equals("Delete")) {
             reclaim(key, volume, tree);
         } else {
@@ -93,7 +93,10 @@ final class VolumeReclaimer implements LoopController {
         }
     }
 
-    /** The volume that the claim has which this one is bound to, empty for none yet; null when the claim is gone. */
+    /**
+     * Returns the {@code volumeName} of the claim that this volume references: empty if it is not bound yet, null if
+     * the claim is gone.
+     */
     private @Nullable String claimedVolume(Volume volume) {
         ObjectKey key = volume.claim();
         VolumeClaim known = key == null ? null : claims.get(key);
@@ -103,7 +106,7 @@ final class VolumeReclaimer implements LoopController {
         if (isReleased(volume)) {
             return null;
         }
-        // The cache may not have the volume's binding yet, and a wrong answer costs data.
+        // The cache may lack the claim, and wrongly releasing the volume could lose data, so ask the API server.
         ObjectNode claim = context.client()
                 .find(ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(key.namespace()).named(key.name()));
         return claim != null && claim.path("metadata").path("uid").asString("").equals(volume.offer().claimUid())
@@ -137,7 +140,7 @@ final class VolumeReclaimer implements LoopController {
         switch (policy(tree)) {
             case "Retain" -> {}
             case "Delete" -> {
-                // Who made the volume deletes it, as does the driver of a CSI volume.
+                // An external provisioner or CSI driver deletes its own volumes.
                 boolean external = Binding.has(tree, Binding.PROVISIONED_BY) || tree.path("spec").has("csi");
                 if (!external) {
                     fail(key, volume, released, "VolumeFailedDelete",

@@ -14,10 +14,10 @@ import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
 /**
- * Writes volumes and claims, always on the version that was decided upon, and remembers for whom it did, so that nobody
- * decides on a cache that lacks its own writes.
+ * Updates volumes and claims with the resource version that a decision was based on, and records each write, so that no
+ * key is synced from a cache that lacks its own writes.
  *
- * @param <K> for whom
+ * @param <K> the work queue key
  */
 final class VolumeWrites<K> {
     private final ApiClient client;
@@ -51,7 +51,7 @@ final class VolumeWrites<K> {
         return write(key, claims, Resources.PERSISTENT_VOLUME_CLAIMS, "status", claim);
     }
 
-    /** Sets the phase of a volume, if it has another one. */
+    /** Updates a volume's phase if it differs. */
     ObjectNode phase(K key, ObjectNode volume, String phase, String message) {
         ObjectNode status = volume.withObject("status");
         if (status.path("phase").asString("").equals(phase)) {

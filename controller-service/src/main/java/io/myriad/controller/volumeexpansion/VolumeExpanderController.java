@@ -13,7 +13,9 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Notices claims that want more than their volume has. All volumes are expanded by their drivers. */
+/**
+ * Records an event for claims that request more than their capacity. The expansion itself is left to external drivers.
+ */
 public final class VolumeExpanderController implements LoopController {
     private final Informer<VolumeClaim> claims;
     private final EventRecorder recorder;

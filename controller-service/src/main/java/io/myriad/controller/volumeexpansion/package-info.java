@@ -1,4 +1,4 @@
-/** Tells who waits for a larger volume that the volume's driver has to do it. */
+/** Reports that claims are waiting for an external driver to expand their volumes. */
 @NullMarked
 package io.myriad.controller.volumeexpansion;
 

@@ -15,7 +15,7 @@ import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Volume;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Keeps VolumeAttributesClasses as long as a claim or a volume refers to them. */
+/** Protects VolumeAttributesClasses from deletion while a claim or volume references them. */
 public final class AttributesClassProtectionController implements LoopController {
     private static final int WORKERS = 1;
 

@@ -26,7 +26,10 @@ import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Keeps PersistentVolumeClaims as long as pods use them, and says of bound ones whether any does. */
+/**
+ * Protects PersistentVolumeClaims from deletion while pods use them, and maintains the Unused condition of bound
+ * claims.
+ */
 public final class ClaimProtectionController implements LoopController {
     private static final int WORKERS = 8;
     private static final int PAGE = 500;
@@ -100,8 +103,8 @@ public final class ClaimProtectionController implements LoopController {
     }
 
     /**
-     * No node starts a pod whose claim is being deleted. So the cache is enough if it is as new as the deletion, which it is
-     * while pods come and go; otherwise the server is asked.
+     * Whether a pod may still block the deletion. No kubelet starts a pod with a terminating claim, so the pod cache
+     * suffices if it is at least as new as the deletion; otherwise the pods are listed from the API server.
      */
     private boolean isKeptByUnseenPod(VolumeClaim claim) {
         if (pods.hasSeen(Long.parseLong(claim.meta().resourceVersion()))) {

@@ -4,21 +4,24 @@ import io.myriad.controller.model.ClaimUse;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.VolumeClaim;
 
-/** Says whether a pod uses a claim. Pure. */
+/** Determines whether a pod uses a claim. */
 final class ClaimUsage {
     private ClaimUsage() {}
 
-    /** Whether the claim must not go because of this pod: one on a node, even if it has ended. */
+    /** Whether a pod blocks the claim's deletion. Any scheduled pod does, even a finished one. */
     static boolean keeps(Pod pod, VolumeClaim claim) {
         return !pod.nodeName().isEmpty() && refers(pod, claim, !isShutDown(pod));
     }
 
-    /** Whether the claim counts as used: also by a pod that waits for a node, but not by one that has ended. */
+    /** Whether a pod uses the claim for the Unused condition. An unscheduled pod does, a finished one does not. */
     static boolean uses(Pod pod, VolumeClaim claim) {
         return !pod.finished() && !isShutDown(pod) && refers(pod, claim, true);
     }
 
-    /** Whether the node is done with a pod that is being deleted. Its own claims may go then, and may have to. */
+    /**
+     * Whether the kubelet has shut down a terminating pod. Its ephemeral claims may then be deleted, which the pod's
+     * own deletion may be waiting for.
+     */
     static boolean isShutDown(Pod pod) {
         return pod.meta().terminating() && pod.gracePeriodSeconds() == 0;
     }

@@ -12,16 +12,16 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.model.CachedObject;
 
 /**
- * A finalizer that keeps objects of a kind as long as they are used. Admission adds it to new objects; older ones get it
- * here.
+ * A finalizer that protects objects of a kind from deletion while they are in use. Admission adds it to new objects;
+ * this class adds it to older ones.
  */
 record Protection(ApiClient client, GroupVersionResource resource, String finalizer) {
-    /** Whether the object lacks the finalizer, or is only kept by finalizers. */
+    /** Whether the finalizer may need a change: a live object lacks it, or a terminating object has it. */
     boolean concerns(CachedObject object) {
         return object.meta().terminating() == object.finalizers().contains(finalizer);
     }
 
-    /** Adds the finalizer to an object that stays, and removes it from one that is to go and is not used. */
+    /** Adds the finalizer to a live object, or removes it from a terminating object that is not in use. */
     void settle(CachedObject object, BooleanSupplier inUse) {
         if (!concerns(object) || object.meta().terminating() && inUse.getAsBoolean()) {
             return;

@@ -9,7 +9,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Volume;
 
-/** Keeps PersistentVolumes as long as they are bound. */
+/** Protects PersistentVolumes from deletion while they are bound. */
 public final class VolumeProtectionController implements LoopController {
     private static final int WORKERS = 4;
 

@@ -1,4 +1,6 @@
-/** Lets go of claims, volumes and VolumeAttributesClasses that are to be deleted when nothing uses them any more. */
+/**
+ * Removes the protection finalizers from terminating claims, volumes and VolumeAttributesClasses once they are unused.
+ */
 @NullMarked
 package io.myriad.controller.volumeprotection;
 

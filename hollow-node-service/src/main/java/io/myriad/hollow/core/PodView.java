@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param startedMillis the time since which all containers are running according to the status, in epoch milliseconds;
  *         0 if one is not running
  * @param restartCount the containers' restart count
- * @param scheduled whether the status has the condition PodScheduled
+ * @param scheduled whether the condition PodScheduled is true
  * @param ready whether the condition Ready is true
  * @param ruled the annotations from a behavior rule, to be written with the first status; or null
  * @param commands the containers' commands if they may terminate, otherwise null

@@ -135,7 +135,7 @@ final class Sandbox {
         return read(path) != null || isDirectory(path);
     }
 
-    /** @throws IOException if the directory does not exist or is a mounted volume that cannot be written */
+    /** @throws IOException if the path is a directory or its parent directory does not exist */
     void write(String path, byte[] content) throws IOException {
         checkLength(path);
         if (path.endsWith("/") || isDirectory(path)) {
