@@ -40,8 +40,8 @@ import io.myriad.metrics.GaugeFamily;
 import io.myriad.metrics.MetricsText;
 
 /**
- * Follows APIServices: asks their servers what they serve, and keeps the condition Available. It does so when an APIService
- * changes, and every few seconds. Several API servers may do this at the same time.
+ * The aggregator's availability controller: fetches the discovery of each APIService's server and maintains its
+ * Available condition, on every change and every few seconds. Several API servers may run it concurrently.
  */
 public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     public static final GroupVersionResource API_SERVICES = new GroupVersionResource("apiregistration.k8s.io", "v1",
@@ -49,12 +49,12 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
     private static final Logger log = LoggerFactory.getLogger(Aggregator.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    /** For all requests to one server, including their bodies. */
+    /** The total timeout for all requests to one extension server, including their bodies. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(15);
-    /** The name of a gauge and of a counter, as upstream has them. */
+    /** Upstream's base name of both the gauge and the counter. */
     private static final String UNAVAILABLE = "aggregator_unavailable_apiservice";
 
-    /** Whether the server of an API answers, for the condition; and what it answers. */
+    /** The result of an availability check: the Available condition and the server's discovery data. */
     private record Check(boolean available, String reason, String message, List<JsonNode> resources, String openApi) {
         static final Check LOCAL = new Check(true, "Local", "Local APIServices are always available", List.of(), "");
 
@@ -76,9 +76,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private volatile Extensions extensions;
 
     /**
-     * @param storage where {@link #API_SERVICES} are
-     * @param simulatedMetrics whether {@link SimulatedMetrics} are served while no server is registered for metrics
-     * @param registry for metrics
+     * @param storage the storage of {@link #API_SERVICES}
+     * @param simulatedMetrics whether {@link SimulatedMetrics} are served while no metrics server is available
+     * @param registry the registry for aggregator metrics
      */
     public Aggregator(ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer, ExtensionReader reader,
             boolean simulatedMetrics, InstantSource clock, MeterRegistry registry) {
@@ -94,7 +94,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
                 LocalInformer.Handler.ofAny(changed::release));
     }
 
-    /** Begins, and goes on in the background. */
+    /** Starts the controller in the background. */
     public void start() {
         informer.start();
         thread.start();
@@ -122,7 +122,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         }
     }
 
-    /** Asks all extension servers; returns whether nothing needs to be checked periodically. */
+    /** Checks all extension servers. Returns true if no periodic check is needed. */
     private boolean refresh() throws InterruptedException {
         Map<String, Extension> before = new HashMap<>();
         extensions.all().forEach(extension -> before.put(extension.api().name(), extension));
@@ -151,7 +151,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         boolean any = !found.isEmpty();
         if (simulatedMetrics && found.stream().noneMatch(extension -> extension.available()
                 && extension.api().name().equals(SimulatedMetrics.EXTENSION.api().name()))) {
-            // A server for metrics that cannot answer may be a simulated pod.
+            // An unavailable metrics server may be a simulated pod: serve simulated metrics instead.
             found.removeIf(extension -> extension.api().name().equals(SimulatedMetrics.EXTENSION.api().name()));
             found.add(SimulatedMetrics.EXTENSION);
         }
@@ -159,7 +159,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         if (!now.all().equals(extensions.all())) {
             extensions = now;
         }
-        // Who reads that an API is available may use it at once.
+        // Update the status last, so that an API can be used as soon as it is reported available.
         checks.forEach((apiService, check) -> Isolated.run(log,
                 "update the status of APIService " + apiService.path("metadata").path("name").asString(""),
                 () -> report(apiService, check)));
@@ -202,7 +202,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         }
     }
 
-    /** Where the server has the document of an API; older servers have none. */
+    /** Returns the URL of the API's OpenAPI v3 document; empty for older servers, which have none. */
     private String openApi(ExtensionApi api, String path) throws InterruptedException {
         try {
             return reader.read(api, "/openapi/v3").content().path("paths").path(path.substring(1))

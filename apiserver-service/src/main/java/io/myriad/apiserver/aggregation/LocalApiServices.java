@@ -23,8 +23,9 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /**
- * Keeps a local APIService for each group version that CustomResourceDefinitions serve, and deletes it with the last of
- * them. APIServices that users created are left alone. Several API servers may do this at the same time.
+ * Registers a local APIService for each group version served by CustomResourceDefinitions, and deletes it with the last
+ * of them (upstream's autoregistration). APIServices created by users are left alone. Several API servers may run it
+ * concurrently.
  */
 public final class LocalApiServices implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalApiServices.class);
@@ -32,16 +33,18 @@ public final class LocalApiServices implements AutoCloseable {
     private static final int GROUP_PRIORITY = 1_000;
     private static final int VERSION_PRIORITY = 100;
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
-    /** The results of a write that another API server has made unnecessary. */
+    /** The errors that occur when another API server has already made the write. */
     private static final Set<StatusReason> HARMLESS = Set.of(StatusReason.ALREADY_EXISTS, StatusReason.NOT_FOUND,
             StatusReason.CONFLICT);
 
-    /** What definitions serve. */
+    /** The group versions served by CustomResourceDefinitions. */
     public interface Definitions {
         /** The group versions that this server serves now, such as {@code example.com/v1}. */
         Set<String> served();
 
-        /** Whether a stored definition serves a version. Slower than {@link #served}, but never behind APIServices. */
+        /**
+         * Whether a stored CRD serves this version. Slower than {@link #served}, but never staler than the APIServices.
+         */
         boolean isDefined(String group, String version);
 
         /** Registers a listener for changes of {@link #served}. */
@@ -55,7 +58,7 @@ public final class LocalApiServices implements AutoCloseable {
     private final LocalInformer informer;
     private final Thread thread = Thread.ofVirtual().name("local-apiservices").unstarted(this::run);
 
-    /** @param storage where {@link Aggregator#API_SERVICES} are */
+    /** @param storage the storage of {@link Aggregator#API_SERVICES} */
     public LocalApiServices(Definitions definitions, ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer) {
         this.definitions = definitions;
         this.lookup = lookup;
@@ -110,7 +113,7 @@ public final class LocalApiServices implements AutoCloseable {
         return complete;
     }
 
-    /** Writes unless the stored definitions disagree: this server may be behind the one that wrote last. */
+    /** Writes unless the stored CRDs contradict it, since this server may lag behind the one that wrote last. */
     private boolean write(String name, JsonNode apiService, boolean defined, Runnable write) {
         JsonNode spec = apiService.path("spec");
         return Isolated.run(log, "write APIService " + name + ", retrying", () -> {

@@ -16,24 +16,24 @@ import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ServerKeys;
 
 /**
- * Keeps the connections of all API servers of a cluster level. Each server writes its number of connections into the
- * store, in a key that expires with it, reads those of the others, and gives away what {@link FairShare} says.
+ * Balances client connections across the API servers of a cluster. Each server publishes its connection count in a
+ * store key with a TTL, reads the counts of the others, and sheds as many connections as {@link FairShare} computes.
  *
- * <p>The clients of a server that has died arrive at the others long before its key expires. So that they are not sent back
- * to it, a server counts only connections that it had a turn ago, and servers that have written since.
+ * <p>The clients of a failed server reconnect to the others long before its key expires. To avoid sending them back to
+ * it, a server counts only the connections it had in the previous round, and only servers that have renewed their keys
+ * since.
  */
 public final class ConnectionBalance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionBalance.class);
     private static final long TURN_SECONDS = 10;
-    /** A server that has missed two turns is gone. */
+    /** The TTL of a server's key, which expires after two missed rounds. */
     private static final long EXPIRY_SECONDS = 30;
 
     /** The connections of this server. */
     public interface Connections {
-        /** How many there are. */
         int count();
 
-        /** Asks the clients of so many to connect again, to any server. */
+        /** Asks the clients of this many connections to reconnect, to any server. */
         void giveAway(int number);
     }
 
@@ -42,20 +42,20 @@ public final class ConnectionBalance implements AutoCloseable {
     private final FairShare share = new FairShare();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("connection-balance").factory());
-    /** Of the last turn. */
+    /** The connection count and the store revision of the previous round. */
     private int lastCount;
     private long lastRevision;
 
     /**
-     * @param root what every key starts with, slash included
-     * @param server identifies this server; another process in its place has another name
+     * @param root the prefix of all keys, with a trailing slash
+     * @param server a name that is unique to this server process
      */
     public ConnectionBalance(KeyValueStore store, String root, String server) {
         this.servers = new ServerKeys(store, root + "myriad/apiservers/", server, EXPIRY_SECONDS);
         this.own = server;
     }
 
-    /** Whether no other API server is known now; also when the store does not say. */
+    /** Whether no other API server is currently registered; also true if the store cannot be read. */
     public boolean isAlone() {
         try {
             return others(0).isEmpty();
@@ -64,7 +64,7 @@ public final class ConnectionBalance implements AutoCloseable {
         }
     }
 
-    /** Takes part with these connections from now on. */
+    /** Starts balancing these connections periodically. */
     public void start(Connections connections) {
         timer.scheduleWithFixedDelay(() -> attempt(() -> turn(connections)), 0, TURN_SECONDS, TimeUnit.SECONDS);
     }
@@ -87,7 +87,7 @@ public final class ConnectionBalance implements AutoCloseable {
         }
     }
 
-    /** The connections of each other server that has written after a revision. */
+    /** Returns the connection counts of the other servers that have renewed their keys after a revision. */
     private List<Integer> others(long revision) {
         Map<String, byte[]> others = servers.renewedAfter(revision);
         others.remove(own);
@@ -95,7 +95,7 @@ public final class ConnectionBalance implements AutoCloseable {
                 .toList();
     }
 
-    /** Takes this server out: the others are to expect its clients. */
+    /** Deregisters this server, so that the others do not shed connections to it. */
     @Override
     public void close() {
         timer.shutdownNow();

@@ -3,18 +3,19 @@ package io.myriad.apiserver.balance;
 import java.util.List;
 
 /**
- * Decides how many connections a server gives away, once per turn. It gives half of what it has too much, because the
- * others' numbers are some seconds old and clients choose their next server at random.
+ * Computes how many connections a server sheds in each round. It sheds half of its surplus, because the other servers'
+ * counts are a few seconds old and clients pick their next server at random.
  *
- * <p>Clients that know a single address come back. Pauses that double each time then keep them from being disturbed much.
+ * <p>Clients that know only one address reconnect to the same server; exponential backoff limits how often they are
+ * disturbed.
  */
 final class FairShare {
-    /** A server may have so much more than its share, in percent. */
+    /** The percentage by which a server may exceed its fair share. */
     private static final int TOLERANCE_PERCENT = 3;
-    /** Fewer connections too many are not worth a new TLS handshake. */
+    /** A smaller surplus is not worth the TLS handshakes. */
     private static final int SURPLUS_MIN = 4;
     private static final int PAUSE_MAX_TURNS = 60;
-    /** Turns without success before the first pause: clients that other servers gave away hide it for a while. */
+    /** The unsuccessful rounds before backing off. Connections shed by other servers can mask success for a while. */
     private static final int FAILURES_MIN = 3;
 
     private int surplusBefore = Integer.MAX_VALUE;
@@ -23,11 +24,11 @@ final class FairShare {
     private int turnsLeft;
 
     /**
-     * Takes a turn.
+     * Runs one round.
      *
-     * @param own connections of this server
-     * @param others connections of each other server
-     * @return how many to give away now
+     * @param own the connection count of this server
+     * @param others the connection count of each other server
+     * @return the number of connections to shed now
      */
     int surplus(int own, List<Integer> others) {
         int all = own + others.stream().mapToInt(Integer::intValue).sum();

@@ -56,7 +56,7 @@ public final class Bootstrap {
     private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
     private static final int CONCURRENT_WRITES = 32;
     private static final String CLIENT_TRUST = "extension-apiserver-authentication";
-    /** Since when uses of service accounts' eternal tokens are noted: the controller that deletes unused ones reads it. */
+    /** The ConfigMap that records since when legacy service account tokens are tracked, for the token cleaner. */
     private static final String TOKEN_TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
     private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
@@ -65,21 +65,19 @@ public final class Bootstrap {
     private static final Logger log = LoggerFactory.getLogger(Bootstrap.class);
 
     /**
-     * What depends on how the server was started.
+     * The bootstrap settings that depend on the server's flags.
      *
-     * @param serviceAddress the address of the {@code kubernetes} service, the first of the service range
+     * @param serviceAddress the cluster IP of the {@code kubernetes} Service, the first address of the service range
      * @param serviceRanges the service ranges in canonical CIDR form, the primary one first
      * @param securePort the API server's port
-     * @param clientTrust the data of the config map that tells which clients to trust, empty for none
-     * @param moreObjects a file with further objects of this installation, in the form of the table, or null; what has
-     *     {@code "update":true} there also changes objects that exist
+     * @param clientTrust the data of the ConfigMap {@code extension-apiserver-authentication}; empty for none
+     * @param moreObjects a file with additional objects in the format of {@code objects.jsonl}, or null; entries with
+     *         {@code "update":true} also update existing objects
      */
     public record Settings(String serviceAddress, List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
-    /**
-     * @param update whether the data of an object that exists are brought up to date
-     */
+    /** @param update whether the {@code data} of an existing object is updated */
     private record Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object,
             boolean update) {
         Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
@@ -100,29 +98,29 @@ public final class Bootstrap {
         this.clock = clock;
     }
 
-    /** The rules of a default cluster role, by its name. */
+    /** Returns a default ClusterRole by name. */
     public static ObjectNode defaultClusterRole(String name) {
         return object("clusterroles", name);
     }
 
-    /** An object as every cluster has it at first, by the plural of its kind and its name. */
+    /** Returns a default object by resource and name. */
     public static ObjectNode object(String resource, String name) {
         return table().stream()
                 .filter(entry -> entry.resource.resource().equals(resource) && entry.name.equals(name))
                 .findFirst().orElseThrow().object;
     }
 
-    /** The objects of an API group that every cluster has at first. */
+    /** Returns the default objects of an API group. */
     public static List<ObjectNode> objects(String group) {
         return table().stream().filter(entry -> entry.resource.group().equals(group)).map(Entry::object).toList();
     }
 
-    /** How many objects are known to be there, after a failure. */
+    /** Returns the number of objects ensured so far, to detect progress between failed attempts. */
     public int progress() {
         return there.size();
     }
 
-    /** Makes what is missing; returns when everything is there. Throws a StatusException when the store fails. */
+    /** Creates all missing objects. Throws a StatusException if the store fails. */
     public void run() {
         List<Entry> entries = table();
         // Namespaces first: everything else lives in them.
@@ -139,7 +137,7 @@ public final class Bootstrap {
         List<Entry> classes = more.stream().filter(entry -> entry.resource.group().equals("storage.k8s.io")).toList();
         more.removeAll(classes);
         others.addAll(more);
-        // Users may delete these for good: only a cluster that has no namespace yet gets them.
+        // Users may delete these permanently, so create them only in a new cluster, which has no namespaces yet.
         boolean isNew = lookup.current(namespaces.getFirst().resource, "", "kube-system") == null;
         int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
                 + ensureAll(List.of(service()));
@@ -150,8 +148,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Makes what is missing again whenever the file with further objects has changed: while a chart is upgraded, servers
-     * may start before it is written. To be called after {@link #run}.
+     * Creates missing objects again whenever the file of additional objects changes, because during a chart upgrade
+     * servers may start before it is updated. Call it after {@link #run}.
      */
     public AutoCloseable follow(Duration interval) throws IOException {
         Path file = settings.moreObjects;
@@ -209,7 +207,7 @@ public final class Bootstrap {
         if (existing != null) {
             reconcile(entry, existing);
             if (!conditions.isEmpty() && existing.path("status").path("conditions").isEmpty()) {
-                writeStatus(entry, object); // its creator was interrupted
+                writeStatus(entry, object); // the server that created it was interrupted before writing the status
             }
             return false;
         }
@@ -236,12 +234,13 @@ public final class Bootstrap {
     }
 
     /**
-     * Adds the rules or subjects that a default role or binding lacks, when its annotation allows that, brings what is told
-     * of trusted clients up to date, adds a second family to the default ServiceCIDR, and mends the date since when tokens are tracked.
+     * Reconciles an existing object: adds missing rules or subjects to auto-updated default roles and bindings, updates
+     * the client CA ConfigMap, adds a second IP family to the default ServiceCIDR, and repairs the legacy token
+     * tracking date.
      */
     private void reconcile(Entry entry, ObjectNode existing) {
         if (entry.resource.equals(CONFIG_MAPS) && entry.name.equals(CLIENT_TRUST)) {
-            // The files may be others than when it was written.
+            // The CA files may have changed since the ConfigMap was written.
             if (!existing.path("data").equals(entry.object.path("data"))) {
                 existing.set("data", entry.object.path("data").deepCopy());
                 updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
@@ -265,7 +264,7 @@ public final class Bootstrap {
             return;
         }
         if (entry.update) {
-            // Others add data of their own, such as signatures.
+            // Keep keys that other controllers add, such as signatures.
             ObjectNode data = existing.withObjectProperty("data");
             ObjectNode updated = data.deepCopy();
             entry.object.path("data").forEachEntry(updated::set);
@@ -298,7 +297,7 @@ public final class Bootstrap {
         }
     }
 
-    /** Another API server that does the same at the same time is no failure. */
+    /** Runs an update, ignoring a conflict with another API server that makes the same update. */
     private static void updateUnlessChanged(Runnable update) {
         try {
             update.run();

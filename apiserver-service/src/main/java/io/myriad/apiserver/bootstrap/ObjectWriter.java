@@ -9,18 +9,18 @@ import io.myriad.api.GroupVersionResource;
  * system:masters} would.
  */
 public interface ObjectWriter {
-    /** Creates an object; throws a StatusException (AlreadyExists) when it is there. */
+    /** Creates an object; throws a StatusException (AlreadyExists) if it exists. */
     void create(GroupVersionResource resource, String namespace, ObjectNode object);
 
-    /** Replaces an object of the version that it holds; throws a StatusException (Conflict) when that is not current. */
+    /** Updates an object; throws a StatusException (Conflict) if its resource version is not current. */
     void update(GroupVersionResource resource, String namespace, ObjectNode object);
 
     /** Replaces the status of an object. */
     void updateStatus(GroupVersionResource resource, String namespace, ObjectNode object);
 
-    /** Applies a part of the status of an object without a namespace, as a manager who takes its fields over. */
+    /** Applies a partial status to a cluster-scoped object with server-side apply, forcing ownership. */
     void applyStatus(GroupVersionResource resource, ObjectNode part, String manager);
 
-    /** Deletes an object; throws a StatusException (NotFound) when it is not there. */
+    /** Deletes an object; throws a StatusException (NotFound) if it does not exist. */
     void delete(GroupVersionResource resource, String namespace, String name);
 }

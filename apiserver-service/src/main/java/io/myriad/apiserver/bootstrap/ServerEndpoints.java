@@ -47,9 +47,9 @@ public final class ServerEndpoints implements AutoCloseable {
             Thread.ofPlatform().daemon().name("server-endpoints").factory());
 
     /**
-     * @param root what every key starts with, slash included
-     * @param address where the rest of the cluster reaches this server, no loopback address
-     * @param forwarded whether the address may lead to other servers as well
+     * @param root the prefix of all keys, with a trailing slash
+     * @param address the advertise address, which must not be a loopback address
+     * @param forwarded whether other servers may share the address, as behind a load balancer
      */
     public ServerEndpoints(KeyValueStore store, String root, String address, boolean forwarded, int port,
             Schema schema, ObjectLookup lookup, ObjectWriter writer) {
@@ -66,7 +66,7 @@ public final class ServerEndpoints implements AutoCloseable {
         this.endpointsType = type;
     }
 
-    /** Adds this server, and goes on in the background. */
+    /** Registers this server and keeps renewing its lease in the background. */
     public void start() {
         timer.scheduleWithFixedDelay(() -> attempt(this::renew), 0, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
@@ -132,7 +132,7 @@ public final class ServerEndpoints implements AutoCloseable {
         return object;
     }
 
-    /** Takes this server out, unless others may be at its address: without them, its lease expires. */
+    /** Removes this server's endpoint, unless other servers may share its address; then the lease is left to expire. */
     @Override
     public void close() {
         timer.shutdownNow();

@@ -10,18 +10,18 @@ import tools.jackson.databind.JsonNode;
 
 /** The address of a webhook: a URL or a service. */
 public sealed interface Endpoint {
-    /** Certificates that its own is checked against, PEM in base64; empty for the system's. */
+    /** Returns the {@code caBundle} as base64 PEM; empty for the system's trust store. */
     String authorities();
 
-    /** The URL as it is asked for and as errors name it, with a clean path. */
+    /** Returns the URL for requests and error messages, with a cleaned path. */
     URI url();
 
-    /** At a URL, which is {@code https}. */
+    /** An endpoint given as an {@code https} URL. */
     record Url(URI url, String authorities) implements Endpoint {}
 
-    /** Behind a service. */
+    /** An endpoint given as a Service reference. */
     record Service(String namespace, String name, int port, String path, String authorities) implements Endpoint {
-        /** The name that its certificate must be for. */
+        /** Returns the DNS name that the server's certificate must be valid for. */
         public String host() {
             return name + "." + namespace + ".svc";
         }
@@ -44,7 +44,10 @@ public sealed interface Endpoint {
         return new Url(clean(url.getScheme(), url.getRawAuthority(), url.getPath()), authorities);
     }
 
-    /** As upstream, sends neither empty segments nor dots, nor a slash at the end: many configurations have them. */
+    /**
+     * Cleans the path as upstream does: removes empty and dot segments and a trailing slash, which are common in
+     * configurations.
+     */
     private static URI clean(@Nullable String scheme, @Nullable String authority, @Nullable String path) {
         Deque<String> segments = new ArrayDeque<>();
         for (String segment : path == null ? new String[0] : path.split("/")) {

@@ -23,15 +23,15 @@ import javax.net.ssl.SSLParameters;
 
 /** Keeps one HTTP client per server name and certificate authorities, so that connections are reused. Thread-safe. */
 public final class HttpsClients {
-    /** Beyond these all clients are made anew: configurations that come and go leave nothing behind. */
+    /** Beyond this number all clients are dropped, so that those of deleted configurations do not accumulate. */
     private static final int MAX_CLIENTS = 256;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * How to know a server.
+     * How to verify a server.
      *
-     * @param host the name that its certificate must be for
-     * @param authorities PEM in base64; empty for the system's
+     * @param host the name that its certificate must be valid for
+     * @param authorities the CA bundle as base64 PEM; empty for the system's trust store
      * @param verified false to accept any certificate
      */
     public record Server(String host, String authorities, boolean verified) {}
@@ -39,7 +39,7 @@ public final class HttpsClients {
     private final Consumer<X509Certificate[]> seen;
     private final ConcurrentHashMap<Server, HttpClient> clients = new ConcurrentHashMap<>();
 
-    /** @param seen takes the certificates that servers show */
+    /** @param seen receives the certificate chains that servers present */
     public HttpsClients(Consumer<X509Certificate[]> seen) {
         this.seen = seen;
     }
@@ -73,7 +73,7 @@ public final class HttpsClients {
                 .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
     }
 
-    /** The URL with an address in place of its name. */
+    /** Returns the URL with its host replaced by an address. */
     public static URI at(InetSocketAddress address, URI url) {
         String literal = address.getAddress() == null
                 ? address.getHostString()
@@ -82,7 +82,7 @@ public final class HttpsClients {
                 + address.getPort() + url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery()));
     }
 
-    /** The innermost cause says what happened, if anything does: the JDK gives a refused connection no text. */
+    /** Returns the message of the root cause. The JDK gives a refused connection no message. */
     public static String reason(IOException failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof ConnectException && cause.getMessage() != null)) {

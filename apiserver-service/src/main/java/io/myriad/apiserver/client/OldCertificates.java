@@ -9,8 +9,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Counts the certificates of webhooks' servers that clients no longer accept, as kube-apiserver does: without a subject
- * alternative name, or signed with SHA-1.
+ * Counts webhook server certificates that lack subject alternative names or are signed with SHA-1, as kube-apiserver
+ * does.
  */
 public final class OldCertificates implements Consumer<X509Certificate[]>, MeterBinder {
     private static final String ALTERNATIVE_NAMES = "2.5.29.17";
@@ -26,14 +26,14 @@ public final class OldCertificates implements Consumer<X509Certificate[]>, Meter
                 .register(registry);
     }
 
-    /** A server showed this chain, leaf first. */
+    /** Inspects a chain that a server presented, leaf first. */
     @Override
     public void accept(X509Certificate[] chain) {
         if (chain[0].getExtensionValue(ALTERNATIVE_NAMES) == null) {
             unnamed.increment();
         }
         for (X509Certificate certificate : chain) {
-            // Nobody checks the signature of a root.
+            // The signature of a self-signed root is never verified.
             if (certificate.getSigAlgName().startsWith("SHA1")
                     && !certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())) {
                 weak.increment();

@@ -41,8 +41,8 @@ final class ServerNameTrustManager extends X509ExtendedTrustManager {
     }
 
     /**
-     * @param authorities PEM in base64; empty for the system's
-     * @param seen takes the chains that servers show
+     * @param authorities the CA bundle as base64 PEM; empty for the system's trust store
+     * @param seen receives the certificate chains that servers present
      */
     static ServerNameTrustManager of(String authorities, String host, Consumer<X509Certificate[]> seen)
             throws GeneralSecurityException {
@@ -76,7 +76,7 @@ final class ServerNameTrustManager extends X509ExtendedTrustManager {
         return false;
     }
 
-    /** A star stands for one label, the first. */
+    /** Whether a DNS name from the certificate matches the host. A wildcard matches only the first label. */
     private boolean covers(String name) {
         int dot = host.indexOf('.');
         return name.equals(host) || name.startsWith("*.") && dot > 0 && host.substring(dot).equals(name.substring(1));

@@ -39,9 +39,9 @@ public final class ServiceAddresses {
     }
 
     /**
-     * An endpoint, or an external name.
+     * Resolves a Service to a ready endpoint or its external name.
      *
-     * @throws IOException when there is none, or no containers run behind any
+     * @throws IOException if it has no endpoints, or all of them are simulated pods
      */
     public InetSocketAddress find(Endpoint.Service wanted) throws IOException {
         ObjectNode service = lookup.cached(SERVICES, wanted.namespace(), wanted.name());
@@ -74,9 +74,9 @@ public final class ServiceAddresses {
     }
 
     /**
-     * The address in a URL, or null when it has a name.
+     * Returns the IP address in a URL, or null if its host is a name.
      *
-     * @throws IOException when no containers run behind it
+     * @throws IOException if the address belongs to a simulated pod
      */
     public @Nullable InetSocketAddress literal(URI url) throws IOException {
         String host = url.getHost();

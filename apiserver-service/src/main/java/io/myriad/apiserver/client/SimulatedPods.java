@@ -16,7 +16,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 public final class SimulatedPods {
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    /** How the runtime of nodes begins that run no containers. */
+    /** The prefix of {@code containerRuntimeVersion} on simulated nodes. */
     private static final String RUNTIME = "hollow://";
 
     private final ObjectLookup lookup;
@@ -30,18 +30,18 @@ public final class SimulatedPods {
         return node.path("status").path("nodeInfo").path("containerRuntimeVersion").asString("").startsWith(RUNTIME);
     }
 
-    /** What clients are told instead of an answer. */
+    /** Returns the error message for a request to a simulated pod. */
     public static String explanation(String pod, String node) {
         return "there are no containers behind pod " + pod + ": node " + node + " only simulates them";
     }
 
-    /** Whether the node of this name only simulates its pods; false when there is none. */
+    /** Whether the named node is simulated; false if it does not exist. */
     public boolean areOn(String nodeName) {
         ObjectNode node = nodeName.isEmpty() ? null : lookup.cached(NODES, "", nodeName);
         return node != null && areOn(node);
     }
 
-    /** Why nobody can answer at an address; null when somebody may. */
+    /** Returns an error message if the address belongs to a simulated pod, otherwise null. */
     @Nullable
     String explanation(InetAddress address) {
         if (address.isLoopbackAddress()) {

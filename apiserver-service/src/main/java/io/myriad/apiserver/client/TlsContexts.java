@@ -38,7 +38,7 @@ public final class TlsContexts {
         return context;
     }
 
-    /** @param seen takes the certificate chains that the server presents */
+    /** @param seen receives the certificate chains that the server presents */
     static SSLContext create(HttpsClients.Server server, @Nullable KeyManager credential,
             Consumer<X509Certificate[]> seen) throws IOException {
         try {

@@ -1,4 +1,4 @@
-/** Connections to servers outside of this process that objects name: webhooks and extension API servers. */
+/** Clients for the external servers that API objects refer to: webhooks and extension API servers. */
 @NullMarked
 package io.myriad.apiserver.client;
 

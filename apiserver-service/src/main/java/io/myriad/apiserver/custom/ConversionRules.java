@@ -19,7 +19,7 @@ final class ConversionRules {
     private final boolean anyBundle;
     private final List<FieldError> errors;
 
-    /** @param anyBundle whether the webhook's {@code caBundle} need not have certificates yet */
+    /** @param anyBundle whether an invalid {@code caBundle} is tolerated */
     ConversionRules(JsonNode conversion, boolean anyBundle, List<FieldError> errors) {
         this.conversion = conversion;
         this.anyBundle = anyBundle;

@@ -59,13 +59,13 @@ public final class CustomResources implements AutoCloseable {
     private volatile Map<GroupVersionKind, Columns<?>> columns = Map.of();
 
     /**
-     * @param catalog where resources are added
+     * @param catalog the catalog that custom resources are added to
      * @param storages opens their storage
-     * @param writer writes conditions
-     * @param engine evaluates rules in schemas
-     * @param cleanup deletes the objects of a definition that goes
-     * @param clock for the times of conditions
-     * @param conversions for conversion webhooks
+     * @param writer updates the status of CRDs
+     * @param engine evaluates CEL validation rules
+     * @param cleanup deletes the instances of a terminating CRD
+     * @param clock for the transition times of conditions
+     * @param conversions the dependencies of conversion webhooks
      */
     public CustomResources(ResourceCatalog catalog, Storages storages, ObjectWriter writer, CelEngine engine,
             InstanceCleanup cleanup, InstantSource clock, ConversionWebhook.Dependencies conversions) {
@@ -95,12 +95,12 @@ public final class CustomResources implements AutoCloseable {
                 });
     }
 
-    /** Starts to follow; completes when the definitions that there are are served. */
+    /** Starts the informer. The future completes when all existing CRDs are served. */
     public CompletableFuture<Void> start() {
         return informer.start().synced();
     }
 
-    /** The printed columns of a custom resource's kind, or null for a kind that is none. */
+    /** Returns the printer columns of a custom resource's kind, or null for any other kind. */
     public @Nullable Columns<?> columns(GroupVersionKind kind) {
         return columns.get(kind);
     }
@@ -110,7 +110,7 @@ public final class CustomResources implements AutoCloseable {
         try {
             settle(definition);
         } finally {
-            // A definition that cannot be served can still be deleted.
+            // A CRD that cannot be served can still be deleted.
             if (definition.isDeleting() && definition.hasCleanupFinalizer()) {
                 ServedDefinition now = served.get(definition.name());
                 cleanup.start(definition, now == null || now.resources().isEmpty() ? null : now.resources().getFirst(),
@@ -133,7 +133,7 @@ public final class CustomResources implements AutoCloseable {
         }
     }
 
-    /** Names that were given up may be what others wait for. */
+    /** Resyncs the group's CRDs with naming conflicts, since the changed CRD may have released their names. */
     private void settleOthers(Definition changed) {
         for (Definition other : List.copyOf(definitions.values())) {
             boolean waits = other.group().equals(changed.group()) && !other.name().equals(changed.name())
@@ -144,7 +144,7 @@ public final class CustomResources implements AutoCloseable {
         }
     }
 
-    /** Decides about a definition's names, serves it, and writes what was decided. */
+    /** Syncs a CRD: accepts its names, serves it once it is established, and updates its status. */
     private void settle(Definition definition) {
         Definition decided = decide(definition);
         if (decided.isTrue(Definition.ESTABLISHED)) {
@@ -156,7 +156,7 @@ public final class CustomResources implements AutoCloseable {
             try {
                 writer.updateStatus(Definition.RESOURCE, "", decided.object().deepCopy());
             } catch (StatusException failure) {
-                // Somebody else wrote it, or it is gone: the watch tells.
+                // On a conflict or deletion, the next watch event triggers another sync.
                 if (failure.status().reason() != StatusReason.CONFLICT
                         && failure.status().reason() != StatusReason.NOT_FOUND) {
                     throw failure;
@@ -168,7 +168,7 @@ public final class CustomResources implements AutoCloseable {
         }
     }
 
-    /** The definition with the status that it should have; the same one when it has it. */
+    /** Returns the CRD with its desired status; the same instance if the status is up to date. */
     private Definition decide(Definition definition) {
         if (definition.isDeleting()) {
             return definition;
@@ -214,7 +214,7 @@ public final class CustomResources implements AutoCloseable {
         log.info("Serving custom resource {}.{}", definition.plural(), definition.group());
     }
 
-    /** Whether the cached objects of the one are those of the other. */
+    /** Whether two revisions of a CRD can share the same watch cache. */
     private static boolean storesSame(Definition one, Definition other) {
         Definition.Version first = one.storageVersion();
         Definition.Version second = other.storageVersion();
@@ -226,7 +226,10 @@ public final class CustomResources implements AutoCloseable {
                         .equals(other.versions().stream().map(Definition.Version::selectableFields).toList());
     }
 
-    /** Selectable fields are read with the conversion of the definition by which the objects were cached. */
+    /**
+     * Whether the conversion is unchanged. The cache evaluates selectable fields with the conversion it was created
+     * with.
+     */
     private static boolean convertsSame(Definition one, Definition other) {
         return one.convertsByWebhook()
                 ? one.conversion().equals(other.conversion()) && one.versions().equals(other.versions())
@@ -257,7 +260,7 @@ public final class CustomResources implements AutoCloseable {
         catalog.replaceCustom(described, resources);
     }
 
-    /** What discovery says of a resource whose definition is being deleted: its objects can only be read and deleted. */
+    /** Removes the write verbs from the discovery entry of a resource whose CRD is terminating. */
     private static Resource terminating(Resource resource) {
         Set<String> verbs = new LinkedHashSet<>(resource.verbs());
         verbs.removeAll(Set.of("create", "patch", "update"));
@@ -266,7 +269,7 @@ public final class CustomResources implements AutoCloseable {
                 resource.type(), resource.listType(), resource.subresources());
     }
 
-    /** Stops following; what is served stays. */
+    /** Stops the informer; served resources remain in the catalog. */
     @Override
     public void close() {
         informer.close();

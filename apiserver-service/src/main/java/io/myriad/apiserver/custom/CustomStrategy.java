@@ -126,7 +126,7 @@ final class CustomStrategy implements Strategy {
         return withRules(errors, () -> rules.check(object, old));
     }
 
-    /** Rules may rely on the schema: they are not evaluated on what is too far from it. */
+    /** Adds the errors of CEL rules, which are skipped if the object has schema errors that they could not handle. */
     private List<FieldError> withRules(List<FieldError> errors,
             Supplier<List<FieldError>> evaluation) {
         if (rules == RuleEvaluator.NONE) {
@@ -171,7 +171,7 @@ final class CustomStrategy implements Strategy {
         }
     }
 
-    /** The names in a path such as {@code .spec.replicas}. */
+    /** Splits a path such as {@code .spec.replicas} into field names. */
     static List<String> steps(String path) {
         return path.isEmpty() ? List.of() : List.of(path.replaceFirst("^\\.", "").split("\\."));
     }

@@ -10,11 +10,11 @@ import io.myriad.apiserver.registry.CustomKind;
 import io.myriad.apiserver.registry.ScalePaths;
 
 /**
- * What a definition says of one of its versions.
+ * One version of a CustomResourceDefinition.
  *
- * @param definition the definition
+ * @param definition the CRD
  * @param version the version
- * @param compiled its schema
+ * @param compiled its compiled schema
  */
 record CustomVersion(Definition definition, Definition.Version version, CustomSchema compiled) implements CustomKind {
     @Override

@@ -25,7 +25,7 @@ record Definition(ObjectNode object) {
     static final String CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
     /**
-     * One version.
+     * One version of the CRD.
      *
      * @param node the element of {@code spec.versions}
      */
@@ -60,7 +60,7 @@ record Definition(ObjectNode object) {
             return node.path("additionalPrinterColumns");
         }
 
-        /** The selectable fields' JSON paths, without the dot in front. */
+        /** Returns the JSON paths of the selectable fields, without the leading dot. */
         List<String> selectableFields() {
             return node.path("selectableFields").valueStream()
                     .map(field -> field.path("jsonPath").stringValue("").replaceFirst("^\\.", "")).toList();
@@ -70,7 +70,7 @@ record Definition(ObjectNode object) {
             return node.path("deprecated").booleanValue(false);
         }
 
-        /** What clients are told about a deprecated version, or empty for the usual text. */
+        /** Returns the custom deprecation warning, or empty for the default one. */
         String deprecationWarning() {
             return node.path("deprecationWarning").stringValue("");
         }
@@ -107,12 +107,11 @@ record Definition(ObjectNode object) {
                 .anyMatch(finalizer -> finalizer.stringValue("").equals(CLEANUP_FINALIZER));
     }
 
-    /** The names asked for. */
+    /** Returns the requested names, {@code spec.names}. */
     JsonNode names() {
         return spec().path("names");
     }
 
-    /** The names that are its own. */
     JsonNode acceptedNames() {
         return object.path("status").path("acceptedNames");
     }
@@ -121,7 +120,7 @@ record Definition(ObjectNode object) {
         return spec().path("conversion");
     }
 
-    /** Whether the conversion webhook's certificates can be read, or there are none. */
+    /** Whether the conversion webhook's {@code caBundle} is valid or absent. */
     boolean hasBundle() {
         return ClientConfigValidation.isBundle(conversion().path("webhook").path("clientConfig"));
     }
@@ -169,7 +168,7 @@ record Definition(ObjectNode object) {
         return condition(conditionType).path("status").stringValue("").equals("True");
     }
 
-    /** Whether what is served depends on nothing that differs between the two. */
+    /** Whether the two CRDs are equal in everything that affects serving. */
     boolean servesSameAs(Definition other) {
         return Objects.equals(uid(), other.uid()) && spec().equals(other.spec())
                 && acceptedNames().equals(other.acceptedNames()) && isDeleting() == other.isDeleting()

@@ -21,7 +21,7 @@ import io.myriad.cel.CelEngine;
 public final class DefinitionStrategy implements Strategy {
     private final CelEngine engine;
 
-    /** @param engine compiles the rules in schemas */
+    /** @param engine compiles CEL validation rules */
     public DefinitionStrategy(CelEngine engine) {
         this.engine = engine;
     }
@@ -67,7 +67,7 @@ public final class DefinitionStrategy implements Strategy {
         addStoredVersion(object);
     }
 
-    /** Notes that objects may be stored in the version that is the storage version now. */
+    /** Adds the current storage version to {@code status.storedVersions}. */
     private static void addStoredVersion(ObjectNode object) {
         Definition.Version storage = new Definition(object).storageVersion();
         ObjectNode status = object.withObjectProperty("status");

@@ -17,9 +17,9 @@ final class EmbeddedRules {
     private EmbeddedRules() {}
 
     /**
-     * What is wrong with the API objects in a value.
+     * Validates the embedded resources in a value.
      *
-     * @param path where the value stands; empty for a custom resource itself, which is checked as such
+     * @param path the value's field path; empty for the custom resource itself, which is validated separately
      */
     static List<FieldError> check(JsonNode value, Structural schema, String path) {
         List<FieldError> errors = new ArrayList<>();
@@ -46,7 +46,7 @@ final class EmbeddedRules {
         }
     }
 
-    /** What is wrong with one API object, whose fields errors name with a prefix. */
+    /** Validates one embedded resource; {@code prefix} is prepended to the field paths in errors. */
     static List<FieldError> checkObject(ObjectNode object, String prefix) {
         List<FieldError> errors = new ArrayList<>();
         for (String name : List.of("apiVersion", "kind")) {

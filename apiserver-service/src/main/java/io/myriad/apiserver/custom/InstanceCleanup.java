@@ -49,8 +49,8 @@ public final class InstanceCleanup implements AutoCloseable {
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
 
     /**
-     * @param registry deletes objects
-     * @param writer writes the definition
+     * @param registry deletes the instances
+     * @param writer updates the CRD
      */
     public InstanceCleanup(Supplier<Registry> registry, ObjectWriter writer) {
         this.registry = registry;
@@ -58,10 +58,10 @@ public final class InstanceCleanup implements AutoCloseable {
     }
 
     /**
-     * Begins to clean up, unless that goes on already.
+     * Starts the cleanup unless it is already running.
      *
-     * @param resource one of the definition's resources, or null when none is served
-     * @param definitions the resource of definitions
+     * @param resource any served version of the CRD's resource, or null if none is served
+     * @param definitions the customresourcedefinitions resource
      */
     void start(Definition definition, @Nullable ServedResource resource, ServedResource definitions) {
         running.computeIfAbsent(definition.name(), name -> Thread.ofVirtual().name("cleanup-" + name).start(() -> {
@@ -81,7 +81,7 @@ public final class InstanceCleanup implements AutoCloseable {
             }
             release(definition, definitions);
         } catch (StatusException failure) {
-            // The storage of a definition that is gone fails, which is of no interest.
+            // Ignore failures after the CRD is gone, since its storage has been closed.
             if (running.containsKey(definition.name())) {
                 throw failure;
             }
@@ -101,7 +101,7 @@ public final class InstanceCleanup implements AutoCloseable {
                     }
                 });
         try (informer) {
-            // Whoever takes the finalizer off by hand ends this, and the storage.
+            // If a user removes the finalizer manually, this thread is interrupted and the storage is closed.
             informer.start().synced().get();
             while (!resource.storage().list(EVERYTHING).items().isEmpty()) {
                 registry.get().deleteCollection(resource, EVERYTHING, request(), DeleteOptions.NONE);
@@ -119,7 +119,7 @@ public final class InstanceCleanup implements AutoCloseable {
                 warning -> {});
     }
 
-    /** Takes the finalizer off the definition, which then vanishes unless there are others. */
+    /** Removes the cleanup finalizer, which deletes the CRD unless it has other finalizers. */
     private void release(Definition definition, ServedResource definitions) {
         while (true) {
             CachedObject current = definitions.storage().get("", definition.name(), "");
@@ -149,7 +149,7 @@ public final class InstanceCleanup implements AutoCloseable {
         }
     }
 
-    /** The definition is gone. */
+    /** Stops the cleanup of a CRD that no longer exists. */
     void forget(String name) {
         Thread thread = running.remove(name);
         if (thread != null) {

@@ -32,9 +32,9 @@ import io.myriad.cel.RuleEvaluator;
 /**
  * A CustomResourceDefinition compiled to the resources that the catalog serves. Immutable.
  *
- * @param definition the definition
- * @param resources a resource for each version that is served
- * @param columns the printed columns of each
+ * @param definition the CRD
+ * @param resources one resource per served version
+ * @param columns the printer columns of each version
  */
 record ServedDefinition(Definition definition, List<ServedResource> resources,
         Map<GroupVersionKind, Columns<?>> columns) {
@@ -56,12 +56,12 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
     }
 
     /**
-     * Compiles a definition whose names are accepted.
+     * Compiles a CRD whose names have been accepted.
      *
-     * @param engine evaluates its rules
-     * @param conversions for conversion webhooks
+     * @param engine evaluates its CEL rules
+     * @param conversions the dependencies of conversion webhooks
      * @param opener opens the storage
-     * @return null when it has no storage version
+     * @return null if it has no storage version
      */
     static @Nullable ServedDefinition compile(Definition definition, CelEngine engine,
             ConversionWebhook.Dependencies conversions, StorageOpener opener) {
@@ -122,7 +122,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
                 definition.preservesUnknownFields());
     }
 
-    /** Every field that any version lets selectors name, as far as the storage version has it. */
+    /** Returns the selectable fields of all versions that exist in the storage version's schema. */
     private static Map<String, List<String>> selectableFields(Definition definition, Definition.Version storage) {
         Map<String, List<String>> fields = new TreeMap<>();
         Structural stored = Structural.of(storage.schema());
@@ -155,7 +155,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
         return list.valueStream().map(one -> one.stringValue("")).toList();
     }
 
-    /** Versions that differ in their schemas alone: each way, what the other one does not know is left out. */
+    /** The conversion strategy {@code None}: prunes the fields that the target version's schema does not have. */
     private record SameFields(CustomSchema stored, CustomSchema served) implements Conversion {
         @Override
         public ObjectNode toServed(ObjectNode object) {

@@ -55,14 +55,14 @@ public final class Strategies {
 
     private final Map<GroupKind, Strategy> table = new HashMap<>();
 
-    /** Strategies with upstream's defaults. */
+    /** Creates the strategies with upstream's default Event TTL. */
     public Strategies(InstantSource clock) {
         this(clock, Duration.ofHours(1));
     }
 
     /**
-     * @param clock for kinds whose status tells when it changed
-     * @param events how long Events are kept
+     * @param clock for transition times in a status
+     * @param events the time to live of Events
      */
     public Strategies(InstantSource clock, Duration events) {
         core(clock, events.toSeconds());
@@ -74,16 +74,16 @@ public final class Strategies {
     }
 
     /**
-     * The strategy of a kind.
+     * Returns the strategy of a kind.
      *
-     * @param hasStatusSubresource whether the resource has one, for kinds without an entry
+     * @param hasStatusSubresource selects the default strategy for kinds without an entry
      */
     public Strategy of(GroupVersionKind kind, boolean hasStatusSubresource) {
         Strategy found = table.get(new GroupKind(kind.group(), kind.kind()));
         return found != null ? found : hasStatusSubresource ? PLAIN_WITH_STATUS : PLAIN;
     }
 
-    /** Adds a strategy that lives elsewhere; before the table is used. */
+    /** Registers a strategy from another package. Must be called before the first lookup. */
     public void put(String group, String kind, Strategy strategy) {
         table.put(new GroupKind(group, kind), strategy);
     }

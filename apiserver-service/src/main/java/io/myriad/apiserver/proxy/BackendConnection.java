@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocket;
 
 /** A blocking connection to a backend. {@link #close} may be called from any thread, and never blocks. */
 final class BackendConnection implements AutoCloseable {
-    /** A busy machine may take long for many handshakes at once. */
+    /** Generous, because many concurrent handshakes can be slow on a loaded machine. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Backend backend;
@@ -22,8 +22,8 @@ final class BackendConnection implements AutoCloseable {
     private Socket socket = tcp;
 
     /**
-     * Drops what is written after the backend has closed the connection, which the reader finds out. An exception would
-     * make the TLS layer discard the end of the response that is still waiting to be read.
+     * A socket that discards writes after the backend has closed the connection; the reader detects the close. An
+     * exception would make the TLS layer discard the unread end of the response.
      */
     private static final class ReadableSocket extends Socket {
         ReadableSocket() {
@@ -64,7 +64,7 @@ final class BackendConnection implements AutoCloseable {
             SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(tcp, backend.host(),
                     backend.address().getPort(), true);
             SSLParameters parameters = secure.getSSLParameters();
-            // Only the JDK's trust managers look at this; the others check a name of their own, or none.
+            // Only the JDK's trust managers use this setting; ours verify a configured name or nothing.
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secure.setSSLParameters(parameters);
             secure.setSoTimeout(millis(HANDSHAKE_TIMEOUT));
@@ -85,7 +85,7 @@ final class BackendConnection implements AutoCloseable {
         }
     }
 
-    /** @param timeout of each read; zero for none */
+    /** @param timeout the timeout of each read; zero for none */
     InputStream input(Duration timeout) throws IOException {
         socket.setSoTimeout(millis(timeout));
         return socket.getInputStream();

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to a backend.
  *
- * @param headers without {@code Host} and those that frame the body
- * @param length the body's length, or -1 when it is not known
- * @param readTimeout how long the backend may be silent; zero for no limit
+ * @param headers the headers, without {@code Host} and the framing headers
+ * @param length the body's length, or -1 if it is unknown
+ * @param readTimeout the read timeout; zero for none
  */
 public record BackendRequest(String method, RequestTarget target, HttpHeaders headers, Body body, long length,
         Duration readTimeout) {
-    /** A request body that is read once, piece by piece. */
+    /** A request body that is read once, in chunks. */
     public interface Body {
-        /** Waits for the next piece; null at the end. */
+        /** Waits for the next chunk; null at the end of the body. */
         byte @Nullable [] next() throws IOException;
     }
 
@@ -33,7 +33,7 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
         return withBody(new ArrayDeque<>(List.of(whole))::poll, whole.length);
     }
 
-    /** This request with a body that is still arriving. */
+    /** This request with a streamed body. */
     public BackendRequest withBody(Body pieces, long bytes) {
         return new BackendRequest(method, target, headers, pieces, bytes, readTimeout);
     }
@@ -43,7 +43,7 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
         return new BackendRequest(method, target, headers, body, length, timeout);
     }
 
-    /** Whether sending it twice does no harm. */
+    /** Whether the request is safe to retry. */
     boolean isReplayable() {
         return length == 0 && List.of("GET", "HEAD", "OPTIONS").contains(method);
     }

@@ -83,7 +83,7 @@ public final class BackendResponse {
         return Objects.requireNonNull(head).headers();
     }
 
-    /** The length of the body as announced, or -1. */
+    /** Returns the Content-Length, or -1. */
     public long contentLength() {
         HttpResponse response = Objects.requireNonNull(head);
         try {
@@ -150,7 +150,7 @@ public final class BackendResponse {
         return decoder.hasReceived();
     }
 
-    /** Whether the connection can take another request. */
+    /** Whether the connection can be reused for another request. */
     boolean allowsReuse() {
         return complete && head != null && status() != SWITCHING_PROTOCOLS && HttpUtil.isKeepAlive(head)
                 && !decoder.hasDecoded();

@@ -34,14 +34,14 @@ public final class Exchange implements AutoCloseable {
         this.backend = backend;
     }
 
-    /** Sends the request, and waits for the head of the response. */
+    /** Sends the request and waits for the response headers. */
     public BackendResponse send(BackendRequest request) throws IOException {
         BackendConnection idle = pool.take(backend);
         if (idle != null && use(idle).isIdle()) {
             try {
                 return send(request, idle);
             } catch (IOException failure) {
-                // The backend may have closed the idle connection while the request was on its way.
+                // The backend may have closed the idle connection concurrently with the request; retry if that is safe.
                 if (!request.isReplayable() || failure instanceof SocketTimeoutException
                         || response != null && response.hasBegun()) {
                     throw failure;
@@ -72,7 +72,7 @@ public final class Exchange implements AutoCloseable {
         if (request.length() == 0) {
             write(request, out);
         } else {
-            // A backend may answer before it has read the body, or while it reads.
+            // Upload concurrently, because a backend may respond before it has read the whole body.
             Thread.ofVirtual().name("apiserver-proxy-upload").start(() -> upload(request, out));
         }
         received.readHead();
@@ -83,7 +83,7 @@ public final class Exchange implements AutoCloseable {
         try {
             write(request, out);
         } catch (IOException failure) {
-            // The reader of the response either gets what the backend has answered, or sees the same failure.
+            // The response reader gets either the backend's response or the same failure.
         }
     }
 
@@ -114,7 +114,7 @@ public final class Exchange implements AutoCloseable {
         }
     }
 
-    /** The way to the backend after it has switched protocols. Closing it aborts the exchange. */
+    /** Returns the stream to the backend after a protocol upgrade. Closing it aborts the exchange. */
     public synchronized OutputStream upgraded() throws IOException {
         if (connection == null) {
             throw new IOException("connection closed");

@@ -9,7 +9,7 @@ import io.netty.util.AsciiString;
 public final class HeaderValues {
     private HeaderValues() {}
 
-    /** The text in a header value that was received. */
+    /** Decodes a received header value as UTF-8. */
     public static String decode(String value) {
         return new String(bytes(value), StandardCharsets.UTF_8);
     }
@@ -21,9 +21,9 @@ public final class HeaderValues {
     }
 
     /**
-     * The header value for a text.
+     * Encodes text as a header value.
      *
-     * @throws IOException when the receiver would read another text: it has control characters, or a space at an end
+     * @throws IOException if the text would not survive transmission: control characters, or leading or trailing spaces
      */
     public static AsciiString encode(String header, String text) throws IOException {
         if (text.chars().anyMatch(c -> c < ' ' || c == 0x7f) || text.startsWith(" ") || text.endsWith(" ")) {
@@ -32,7 +32,7 @@ public final class HeaderValues {
         return new AsciiString(text.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    /** A key of a user's extra information as a part of a header name. */
+    /** Percent-encodes a key of a user's {@code extra} for use in a header name. */
     public static String escapeKey(String key) {
         return RequestTarget.escape(key);
     }

@@ -35,8 +35,8 @@ public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path cer
     }
 
     /**
-     * @param verified whether a kubelet's certificate is checked, if there are authorities
-     * @throws IOException when a file cannot be used; the message names it
+     * @param verified whether the kubelet's certificate is verified, if a CA is configured
+     * @throws IOException if a file cannot be used; the message names it
      */
     SSLContext tls(boolean verified) throws IOException {
         try {

@@ -22,8 +22,8 @@ import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
- * Finds the kubelet of a node in the node's status. Simulated nodes share a server, which is at the InternalDNS address
- * of each; their other addresses are never connected to. Thread-safe; may wait for DNS.
+ * Resolves the kubelet of a node from the node's status. Simulated nodes share one server, at the InternalDNS address
+ * of each; their other addresses are never connected to. Thread-safe; may block on DNS.
  */
 public final class Kubelets {
     /** Tells the server of simulated nodes which node the request was authorized for. Real kubelets ignore it. */
@@ -32,7 +32,7 @@ public final class Kubelets {
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final int DEFAULT_PORT = 10250;
     private static final List<String> SIMULATED_ADDRESS_TYPES = List.of("InternalDNS");
-    /** The feature that a node declares if its kubelet speaks all streaming protocols over WebSockets. */
+    /** The declared feature of nodes whose kubelet supports all streaming protocols over WebSockets. */
     private static final String WEB_SOCKETS = "ExtendWebSocketsToKubelet";
 
     /**
@@ -49,7 +49,9 @@ public final class Kubelets {
 
     private final ObjectLookup lookup;
     private final KubeletClientConfig config;
-    /** By whether certificates are verified. Created on demand, as most servers never connect to a kubelet. */
+    /**
+     * TLS contexts by whether certificates are verified. Created lazily, as most servers never connect to a kubelet.
+     */
     private final Map<Boolean, SSLContext> contexts = new HashMap<>();
 
     public Kubelets(ObjectLookup lookup, KubeletClientConfig config) {
@@ -58,18 +60,18 @@ public final class Kubelets {
     }
 
     /**
-     * The kubelet for a request whose path the API server chooses, such as that of a log.
+     * Returns the kubelet for a request whose path the API server chooses, such as pod logs.
      *
-     * @param verified whether its certificate is verified, if there are authorities for kubelets
+     * @param verified whether its certificate is verified, if a kubelet CA is configured
      */
     public Kubelet of(String node, boolean verified) {
         return find(node, verified, false);
     }
 
     /**
-     * The kubelet for {@code nodes/proxy}, where the client chooses the path.
+     * Returns the kubelet for {@code nodes/proxy}, where the client chooses the path.
      *
-     * @throws StatusException 400 for another port than the kubelet's, or an address that is not allowed
+     * @throws StatusException 400 for a port other than the kubelet's, or a disallowed address
      */
     public Kubelet proxied(ProxyName asked) {
         Kubelet kubelet = find(asked.name(), true, true);
@@ -92,7 +94,7 @@ public final class Kubelets {
         boolean webSockets = simulated || status.path("declaredFeatures").valueStream()
                 .anyMatch(feature -> feature.asString("").equals(WEB_SOCKETS));
         try {
-            // The address that is checked is the one that is connected to: the name is resolved once.
+            // Resolve the name only once, so that the address that was checked is the one connected to.
             InetAddress[] addresses = InetAddress.getAllByName(host);
             if ((proxied || simulated)
                     && !Arrays.stream(addresses).allMatch(one -> ProxyAddresses.isKubelet(one, simulated))) {
@@ -137,7 +139,7 @@ public final class Kubelets {
         return context;
     }
 
-    /** The error for a kubelet that does not answer. */
+    /** Returns the error for an unreachable kubelet. */
     public static StatusException unreachable(String where, String why) {
         return new StatusException(Status.internal("error dialing backend " + where + ": " + why));
     }

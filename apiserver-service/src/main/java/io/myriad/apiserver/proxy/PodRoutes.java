@@ -104,7 +104,10 @@ public final class PodRoutes {
                         "no service port " + asked.port() + " found for service \"" + asked.name() + "\""));
     }
 
-    /** Whoever may write EndpointSlices chooses their addresses, so only those of the namespace's own pods count. */
+    /**
+     * Adds only endpoints that are pods of the namespace, because any writer of EndpointSlices can set arbitrary
+     * addresses.
+     */
     private void addReady(String namespace, ObjectNode slice, int port, List<PodPort> ready) {
         for (JsonNode endpoint : slice.path("endpoints")) {
             JsonNode reference = endpoint.path("targetRef");
@@ -119,7 +122,7 @@ public final class PodRoutes {
         }
     }
 
-    /** Null unless the address is the pod's own and may be connected to. */
+    /** Returns the port of a pod, or null if the address is not the pod's own or is not allowed. */
     private @Nullable PodPort at(ObjectNode pod, String address, int port) {
         if (simulated.areOn(pod.path("spec").path("nodeName").asString(""))) {
             return new PodPort(pod, null, port);

@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The links in answers of a proxied server, which lead through the proxy again after their change. As upstream, only those
- * with an absolute path on the same server are changed.
+ * Rewrites the links in a proxied server's responses so that they go through the proxy. As upstream, only links with an
+ * absolute path on the same server are rewritten.
  *
- * @param prefix the path of the proxy, which its requests begin with
- * @param hosts what the server may call itself
+ * @param prefix the path prefix of the proxy
+ * @param hosts the host names by which the server may refer to itself
  */
 public record ProxiedLinks(String prefix, List<String> hosts) {
     /** Attributes with links, by element. */
@@ -46,10 +46,10 @@ public record ProxiedLinks(String prefix, List<String> hosts) {
     private static final Pattern ATTRIBUTE = Pattern.compile(
             "[\\s/]*+([^\\s=>/]++)(?:\\s*+=\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|([^\\s>\"']++)))?+");
     private static final Pattern URL = Pattern.compile("(?:https?:)?//([^/]++)(/.*+)", Pattern.DOTALL);
-    /** What these contain is text. */
+    /** Raw text elements, whose content is not parsed for links. */
     private static final Set<String> TEXTS = Set.of("script", "style", "textarea", "title");
 
-    /** A page with its links changed; everything else stays as it is. */
+    /** Rewrites the links in an HTML page and leaves everything else unchanged. */
     public String page(String html) {
         StringBuilder page = new StringBuilder(html.length() + html.length() / 8);
         Matcher element = ELEMENT.matcher(html);
@@ -84,7 +84,7 @@ public record ProxiedLinks(String prefix, List<String> hosts) {
         return found < 0 ? html.length() : found + end.length();
     }
 
-    /** A link as it leads through the proxy. */
+    /** Rewrites a URL so that it goes through the proxy. */
     public String link(String url) {
         Matcher absolute = URL.matcher(url);
         String path = url;

@@ -5,7 +5,9 @@ import java.net.InetAddress;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 
-/** The addresses that the {@code proxy} subresources may connect to, whatever the status of a node or pod says. */
+/**
+ * Restricts the addresses that the {@code proxy} subresources connect to, regardless of the status of a node or pod.
+ */
 final class ProxyAddresses {
     private static final InetAddress BROADCAST = InetAddress.ofLiteral("255.255.255.255");
 

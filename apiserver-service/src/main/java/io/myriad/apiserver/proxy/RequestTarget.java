@@ -14,16 +14,18 @@ import java.util.regex.Pattern;
  * a target can name no host and cannot end the request line. Escapes that a client sent are kept. Immutable.
  */
 public final class RequestTarget {
-    /** RFC 3986, section 2.3. */
+    /** The unreserved punctuation of RFC 3986, section 2.3. */
     private static final String UNRESERVED = "-._~";
-    /** RFC 3986, sections 3.3 and 3.4, and the escapes that are already there. */
+    /**
+     * The characters allowed in a path or query (RFC 3986, sections 3.3 and 3.4), and {@code %} for existing escapes.
+     */
     private static final String IN_TARGET = UNRESERVED + "!$&'()*+,;=:@/?%";
     private static final Pattern SEPARATOR = Pattern.compile("/|%2[fF]");
     private static final Pattern DOT = Pattern.compile("%2[eE]");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private final String path;
-    /** Empty, or with its question mark. */
+    /** The query including its question mark, or empty. */
     private final String query;
 
     private RequestTarget(String path, String query) {
@@ -102,15 +104,15 @@ public final class RequestTarget {
     }
 
     /**
-     * What follows the {@linkplain #prefix first segments}, with the query. As in kube-apiserver, empty segments and dot
-     * segments are removed, so the result never leads out of a path that it is appended to.
+     * Returns the remainder after the {@linkplain #prefix first segments}, with the query. As in kube-apiserver, empty
+     * and dot segments are removed, so the result cannot escape a path that it is appended to.
      */
     public RequestTarget after(int segments) {
         int start = prefix(segments).length();
         String rest = path.substring(start + separatorLength(start));
         Deque<String> kept = new ArrayDeque<>();
         for (String segment : rest.split("/", -1)) {
-            // A backend may decode an escaped slash, and then resolve the dots beside it.
+            // A backend may decode an escaped slash and then resolve the adjacent dot segments.
             List<String> parts = List.of(SEPARATOR.split(segment, -1));
             for (String part : parts.stream().anyMatch(one -> dots(one) > 0) ? parts : List.of(segment)) {
                 if (dots(part) == 2) {

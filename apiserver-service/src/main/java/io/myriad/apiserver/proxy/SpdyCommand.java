@@ -20,8 +20,8 @@ import io.netty.util.ReferenceCountUtil;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Translates a command's streams between a client's WebSocket ({@code v5.channel.k8s.io}) and a kubelet's SPDY. As an
- * output stream it takes the client's messages, one per write; {@link #relay} runs on another thread.
+ * Translates the streams of exec and attach between a client's WebSocket ({@code v5.channel.k8s.io}) and a kubelet's
+ * SPDY. As an output stream it receives the client's messages, one per write; {@link #relay} runs on another thread.
  */
 public final class SpdyCommand extends OutputStream {
     /** The stream types by channel number, which is the first byte of each message. */
@@ -81,7 +81,7 @@ public final class SpdyCommand extends OutputStream {
         write(new byte[]{(byte) b}, 0, 1);
     }
 
-    /** Takes one message of the client. Those for channels that are not open are dropped, as in kube-apiserver. */
+    /** Forwards one client message. Messages for channels that are not open are dropped, as in kube-apiserver. */
     @Override
     public void write(byte[] message, int offset, int length) {
         if (length == 0) {

@@ -27,11 +27,11 @@ public final class BuiltinCatalog {
     private final Function<Resource, WriteHooks> hooks;
 
     /**
-     * @param schema the tables
-     * @param runtimeConfig group versions and resources switched on or off, as the flag has them
-     * @param storages where objects are
-     * @param strategies the strategy of a kind, told whether it has a status subresource
-     * @param hooks what happens around the writes of a resource
+     * @param schema the schema tables
+     * @param runtimeConfig the group versions and resources enabled or disabled by {@code --runtime-config}
+     * @param storages provides the storage of each resource
+     * @param strategies returns the strategy of a kind, given whether it has a status subresource
+     * @param hooks returns the write hooks of a resource
      */
     public BuiltinCatalog(Schema schema, Map<String, Boolean> runtimeConfig, StorageProvider storages,
             BiFunction<GroupVersionKind, Boolean, Strategy> strategies, Function<Resource, WriteHooks> hooks) {
@@ -43,9 +43,9 @@ public final class BuiltinCatalog {
     }
 
     /**
-     * Makes the catalog.
+     * Builds the catalog.
      *
-     * @throws IllegalArgumentException when the runtime configuration names what does not exist
+     * @throws IllegalArgumentException if {@code --runtime-config} names an unknown API
      */
     public ResourceCatalog build() {
         checkRuntimeConfig();
@@ -96,7 +96,7 @@ public final class BuiltinCatalog {
                         stored.storage(), form, hooks.apply(resource), null));
     }
 
-    /** How the resource is stored and served. */
+    /** Returns the conversion between the stored and the served form of a resource. */
     private ObjectForm form(Resource resource, StorageProvider.Stored stored) {
         GroupVersionKind storedKind = stored.storedKind();
         ObjectType storedType = schema.kind(storedKind);

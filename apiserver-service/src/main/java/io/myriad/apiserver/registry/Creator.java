@@ -16,7 +16,7 @@ import io.myriad.apiserver.storage.CachedObject;
 
 /** Creates objects. */
 final class Creator {
-    /** How often another name is tried when a generated one is taken. */
+    /** The maximum number of attempts when a generated name already exists. */
     private static final int MAX_NAME_ATTEMPTS = 8;
     private static final Pattern VERSION = Pattern.compile("0*[1-9][0-9]*");
 
@@ -27,9 +27,9 @@ final class Creator {
     }
 
     /**
-     * Creates an object from what a client sent: decoded, not yet defaulted.
+     * Creates an object from a request body that has been decoded but not defaulted.
      *
-     * @throws StatusException when it may not be created
+     * @throws StatusException if the create is rejected
      */
     Result create(ServedResource resource, ObjectNode sent, WriteRequest request) {
         Metadata metadata = Metadata.of(sent);
@@ -78,7 +78,7 @@ final class Creator {
         }
     }
 
-    /** Creates the object of a PUT or an apply on an absent name: defaulted, its ownership recorded. */
+    /** Creates the object of a PUT or apply to a nonexistent name. Defaults and managed fields are already set. */
     Result createPrepared(ServedResource resource, ObjectNode object, WriteRequest request) {
         writes.admission().admit(writes.attributes(AdmissionPlugin.Operation.CREATE, resource, request,
                 request.name(), object, null));
@@ -103,7 +103,7 @@ final class Creator {
         }
     }
 
-    /** Brings a new object into the form to store, validates it and lets admission have the last word. */
+    /** Prepares a new object for storage, validates it, and runs validating admission. */
     private WriteHooks.Outcome prepare(ServedResource resource, ObjectNode object, WriteRequest request) {
         Metadata metadata = Metadata.of(object);
         if (resource.strategy().tracksGeneration()) {
@@ -153,13 +153,13 @@ final class Creator {
         }
     }
 
-    /** The object as a reader would see it: what has no place in the stored form is gone. */
+    /** Round-trips the object through its storage encoding, which drops fields that are not persisted. */
     static ObjectNode reread(ServedResource resource, String namespace, String name, byte[] bytes) {
         ObjectNode read = resource.form().decode(new CachedObject(namespace, name, bytes, 0));
         return resource.conform(new JsonReader.Parsed(read, List.of())).object();
     }
 
-    /** Says of an object that is in the way that it is being deleted, if it is. */
+    /** Adds "object is being deleted" to an AlreadyExists error if the existing object is terminating. */
     private static StatusException explained(ServedResource resource, String namespace, String name,
             StatusException failure) {
         Status status = failure.status();

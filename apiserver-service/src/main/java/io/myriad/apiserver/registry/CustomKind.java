@@ -11,28 +11,27 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface CustomKind {
     /**
-     * Brings an object into the form of its schema, in place: defaults, metadata, no unknown fields.
+     * Coerces an object to its schema in place: applies defaults, normalizes metadata and prunes unknown fields.
      *
-     * @return what strict decoding has to say: {@code unknown field "spec.x"}
-     * @throws io.myriad.api.StatusException 400 when its metadata is none
+     * @return the strict decoding errors, such as {@code unknown field "spec.x"}
+     * @throws io.myriad.api.StatusException 400 if the metadata is malformed
      */
     List<String> conform(ObjectNode object);
 
-    /** The same for what server-side apply has merged, where nulls are not taken for absent. */
+    /** Like {@link #conform}, for the result of server-side apply, in which null does not mean absent. */
     List<String> conformApplied(ObjectNode object);
 
     /** Where objects keep what their scale shows. */
     ScalePaths scalePaths();
 
-    /** The schema as the definition has it, or a missing node; nobody changes it. */
+    /** Returns the {@code openAPIV3Schema} of this version, or a missing node. Must not be modified. */
     JsonNode schema();
 
-    /** The kind of its lists. */
     String listKind();
 
-    /** What clients that use this version are told, or empty. */
+    /** Returns the deprecation warning for this version, or empty. */
     String deprecationWarning();
 
-    /** Whether the definition is being deleted: nothing new may be created then. */
+    /** Whether the CustomResourceDefinition is being deleted, in which case creates are forbidden. */
     boolean terminating();
 }

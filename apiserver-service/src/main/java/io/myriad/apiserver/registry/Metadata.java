@@ -116,7 +116,7 @@ public final class Metadata {
         }
     }
 
-    /** Takes the value of {@code field} from {@code other}, or removes it where that has none. */
+    /** Copies {@code field} from {@code other}, or removes it if it is absent there. */
     void copyFrom(Metadata other, String field) {
         JsonNode value = other.node.get(field);
         if (value == null) {

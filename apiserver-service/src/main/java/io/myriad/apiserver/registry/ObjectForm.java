@@ -30,11 +30,11 @@ public final class ObjectForm {
     private final @Nullable Conversion conversion;
 
     /**
-     * @param encoding how objects are stored
-     * @param storedKind in which version
-     * @param storedType the type of that version; null for kinds stored as JSON
-     * @param servedKind the version in which they are served
-     * @param conversion between the two, or null when only {@code apiVersion} and {@code kind} differ
+     * @param encoding the storage encoding
+     * @param storedKind the storage version
+     * @param storedType the type of the storage version; null for kinds stored as JSON
+     * @param servedKind the served version
+     * @param conversion converts between the two; null if only {@code apiVersion} and {@code kind} differ
      */
     public ObjectForm(Encoding encoding, GroupVersionKind storedKind, @Nullable ObjectType storedType,
             GroupVersionKind servedKind, @Nullable Conversion conversion) {
@@ -52,12 +52,12 @@ public final class ObjectForm {
         return encoding;
     }
 
-    /** Between the stored and the served version, or null when they have the same fields. */
+    /** Returns the conversion between the stored and the served version, or null if they have the same fields. */
     public @Nullable Conversion conversion() {
         return conversion;
     }
 
-    /** Whether decoding waits for something outside this process. */
+    /** Whether decoding makes remote calls, as with a conversion webhook. */
     public boolean convertingBlocks() {
         return conversion != null && conversion.blocks();
     }
@@ -72,12 +72,12 @@ public final class ObjectForm {
         return servedKind;
     }
 
-    /** Whether the stored message or text is what is served, but for {@code apiVersion} and {@code kind}. */
+    /** Whether the stored bytes can be served without conversion, apart from {@code apiVersion} and {@code kind}. */
     public boolean servesStoredBytes() {
         return conversion == null && (encoding == Encoding.PROTOBUF || storedKind.equals(servedKind));
     }
 
-    /** The object as a tree in the served version, with {@code apiVersion} and {@code kind}. A new tree at each call. */
+    /** Decodes the object to a new tree in the served version, with {@code apiVersion} and {@code kind}. */
     public ObjectNode decode(CachedObject object) {
         byte[] bytes = object.bytes();
         ObjectNode stored = encoding == Encoding.PROTOBUF && storedType != null
@@ -87,7 +87,7 @@ public final class ObjectForm {
         return withKind(served, servedKind);
     }
 
-    /** The bytes to store for a tree in the served version. */
+    /** Converts a tree in the served version to the storage version and encodes it. */
     public byte[] encode(ObjectNode served) {
         ObjectNode stored = conversion == null ? served : conversion.toStored(served.deepCopy());
         if (encoding == Encoding.PROTOBUF && storedType != null) {
@@ -97,10 +97,10 @@ public final class ObjectForm {
     }
 
     /**
-     * The tree as a reader would get it: what has no place in the stored form is gone, and equal objects are equal trees.
-     * Its resource version is kept, and its managed fields, which this server has made and which are as long as the rest.
+     * Normalizes a tree as a round trip through storage would, so that equal objects have equal trees. The resource
+     * version and the managed fields, which are large and already normalized, are carried over.
      *
-     * @param old the stored object, or null; a spec that is its very node has this form already, and is copied
+     * @param old the stored object, or null; if the tree shares its spec node, the spec is copied without a round trip
      */
     ObjectNode canonical(ObjectNode served, @Nullable ObjectNode old) {
         if (encoding == Encoding.JSON) {
@@ -108,7 +108,7 @@ public final class ObjectForm {
         }
         JsonNode spec = served.get(SPEC);
         if (conversion == null && old != null && spec != null && spec == old.get(SPEC)) {
-            served.putObject(SPEC); // keeps its place
+            served.putObject(SPEC); // placeholder that preserves the field order
             ObjectNode canonical = canonical(served, null);
             canonical.set(SPEC, spec.deepCopy());
             return canonical;
@@ -123,13 +123,13 @@ public final class ObjectForm {
         return canonical;
     }
 
-    /** A tree in this form's served version of one in another's; the argument is used up. */
+    /** Converts a tree from another form's served version to this one's. The argument may be modified. */
     ObjectNode convert(ObjectNode object, ObjectForm from) {
         ObjectNode stored = from.conversion == null ? object : from.conversion.toStored(object);
         return withKind(conversion == null ? stored : conversion.toServed(stored), servedKind);
     }
 
-    /** The bytes to store, without a resource version. The tree is not changed. */
+    /** Encodes a tree for storage, without its resource version. The tree is not modified. */
     public byte[] encodeWithoutVersion(ObjectNode served) {
         JsonNode metadata = served.get("metadata");
         if (!(metadata instanceof ObjectNode present) || !present.has("resourceVersion")) {
@@ -141,7 +141,7 @@ public final class ObjectForm {
         return bytes;
     }
 
-    /** A tree that begins with {@code kind} and {@code apiVersion}, as Go writes objects. */
+    /** Returns a tree with {@code kind} and {@code apiVersion} first, in the order in which Go serializes them. */
     static ObjectNode withKind(ObjectNode object, GroupVersionKind kind) {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         result.put("kind", kind.kind());

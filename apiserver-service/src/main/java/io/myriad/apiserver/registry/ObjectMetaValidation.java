@@ -18,13 +18,15 @@ import io.myriad.apiserver.storage.StoredKind;
 
 /** Validates object metadata, as apimachinery does for every kind. */
 public final class ObjectMetaValidation {
-    /** The most bytes that all annotations of an object may have together. */
+    /** The maximum total size of an object's annotations. */
     static final int MAX_ANNOTATION_BYTES = 256 << 10;
 
     private static final int MAX_SUBRESOURCE_BYTES = 256;
     private static final String ORPHAN = "orphan";
     private static final String FOREGROUND = "foregroundDeletion";
-    /** Built-in resources whose finalizers upstream takes without a domain, as it does those of custom ones. */
+    /**
+     * Built-in resources for which upstream accepts any unqualified finalizer name, as it does for custom resources.
+     */
     private static final Set<String> ANY_FINALIZER = Set.of("events", "leases.coordination.k8s.io",
             "poddisruptionbudgets.policy", "runtimeclasses.node.k8s.io");
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", ORPHAN, FOREGROUND);
@@ -51,7 +53,7 @@ public final class ObjectMetaValidation {
                         && !ANY_FINALIZER.contains(resource.groupResource()));
     }
 
-    /** What is wrong with the metadata of an API object inside another one; it needs no name. */
+    /** Validates the metadata of an embedded resource, whose name is optional. */
     public static List<FieldError> checkEmbedded(ObjectNode object) {
         Metadata metadata = Metadata.of(object);
         ObjectMetaValidation rules = new ObjectMetaValidation(NameRule.PATH_SEGMENT, !metadata.namespace().isEmpty(),
@@ -81,7 +83,7 @@ public final class ObjectMetaValidation {
         checkCommon(metadata, errors);
     }
 
-    /** What is wrong with the metadata of an object that replaces {@code old}. */
+    /** Validates the metadata of an update to {@code old}. */
     List<FieldError> checkChanged(ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         Metadata now = Metadata.of(object);
@@ -270,9 +272,9 @@ public final class ObjectMetaValidation {
     }
 
     /**
-     * Removes owner references that name the same object twice.
+     * Removes duplicate owner references.
      *
-     * @return the uids that were found more than once
+     * @return the UIDs of the duplicates
      */
     static List<String> removeDuplicateOwners(ObjectNode object) {
         JsonNode owners = object.path("metadata").path("ownerReferences");

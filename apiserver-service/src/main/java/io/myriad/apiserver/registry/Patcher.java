@@ -93,7 +93,7 @@ public final class Patcher {
             ObjectNode patched = StrategicMergePatch.apply(present(existing, resource, request), patch.object(),
                     resource.type());
             if (!resource.custom()) {
-                // The result is of the type that was patched, whatever it says.
+                // A patch cannot change the type of the object.
                 patched.put("apiVersion", resource.kind().apiVersion()).put("kind", resource.kind().kind());
             }
             return typed(patched, patch.object(), true, resource, existing, patch.problems(), request);
@@ -110,7 +110,7 @@ public final class Patcher {
         };
     }
 
-    /** Of keys that occur twice the last one counts. */
+    /** Reports duplicate keys as {@code fieldValidation} requires; the last occurrence wins. */
     private static void reportDuplicates(List<String> problems, WriteRequest request) {
         if (problems.isEmpty() || request.fieldValidation() == FieldValidation.IGNORE) {
             return;
@@ -130,18 +130,18 @@ public final class Patcher {
     }
 
     /**
-     * Reads what came out of a patch as the kind that it must be.
+     * Decodes the result of a patch as the resource's kind.
      *
-     * @param strategic the patch, when it was a strategic merge patch: its errors show it in place of the result
-     * @param merged whether it is no deeper than what it was made of: JSON patches copy things into themselves
+     * @param strategic the patch if it is a strategic merge patch, whose errors quote the patch instead of the result
+     * @param merged whether the result is no deeper than its inputs; a JSON patch can copy a value into itself
      */
     private ObjectNode typed(JsonNode patched, @Nullable ObjectNode strategic, boolean merged, ServedResource resource,
             @Nullable ObjectNode existing, List<String> patchProblems, WriteRequest request) {
         JsonReader.Parsed parsed;
         JsonNode storedSpec = untouchedSpec(patched, resource, existing, request);
         try {
-            // The tree itself where the order of its maps does not matter: writing and parsing its text is a fifth of what
-            // the patch of a pod's status costs.
+            // Read the tree directly if map order is irrelevant: serializing and parsing it costs a fifth of a pod
+            // status patch.
             boolean ordered = resource.form().encoding() == StoredKind.Encoding.JSON;
             parsed = merged && !ordered && patched instanceof ObjectNode tree
                     ? readTree(tree, resource, existing, storedSpec)
@@ -183,8 +183,8 @@ public final class Patcher {
     }
 
     /**
-     * The stored object's spec where a patch of the status has left it alone, else null. It needs neither reading nor
-     * defaults, and nobody comes to own anything in it.
+     * Returns the stored spec if a status patch left it untouched, otherwise null. Such a spec needs no decoding,
+     * defaulting or field ownership update.
      */
     private static @Nullable JsonNode untouchedSpec(JsonNode patched, ServedResource resource,
             @Nullable ObjectNode existing, WriteRequest request) {
@@ -193,10 +193,7 @@ public final class Patcher {
                 && resource.strategy().statusStandsAlone() ? spec : null;
     }
 
-    /**
-     * Reads the tree by its type, but for what is the same as before: managed fields, which are as long as the rest, and
-     * the spec if it is given.
-     */
+    /** Decodes the tree by its type, skipping the unchanged parts: the large managed fields and, if given, the spec. */
     private static JsonReader.Parsed readTree(ObjectNode tree, ServedResource resource, @Nullable ObjectNode existing,
             @Nullable JsonNode storedSpec) {
         JsonNode managed = tree.path("metadata").get(MANAGED_FIELDS);
@@ -209,7 +206,7 @@ public final class Patcher {
         metadata.remove(MANAGED_FIELDS);
         rest.set("metadata", metadata);
         if (storedSpec != null) {
-            rest.putObject(SPEC); // keeps its place
+            rest.putObject(SPEC); // placeholder that preserves the field order
         }
         JsonReader.Parsed parsed = JsonReader.read(rest, resource.type());
         if (parsed.object().get("metadata") instanceof ObjectNode read) {
@@ -221,7 +218,7 @@ public final class Patcher {
         return parsed;
     }
 
-    /** As upstream: a kind that a patch has removed is the resource's, but nothing is read without a version. */
+    /** As upstream, a kind removed by the patch defaults to the resource's, but a missing apiVersion is an error. */
     private static void completeKind(ServedResource resource, ObjectNode object, WriteRequest request) {
         if (object.path("apiVersion").asString("").isEmpty()) {
             throw new StatusException(Status.badRequest("the name of the object (" + request.name()

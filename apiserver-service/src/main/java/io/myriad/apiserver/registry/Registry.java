@@ -32,11 +32,11 @@ public final class Registry {
     private final Authorizer authorizer;
 
     /**
-     * @param admission changes and refuses writes
-     * @param ownership keeps managed fields
-     * @param authorizer decides whether an update may create, and who may delete what cannot be read
-     * @param clock for creation and deletion times
-     * @param random for uids and generated names
+     * @param admission the admission chain
+     * @param ownership maintains managed fields
+     * @param authorizer authorizes create-on-update and the unsafe deletion of corrupt objects
+     * @param clock for creation and deletion timestamps
+     * @param random for UIDs and generated names
      */
     public Registry(AdmissionChain admission, FieldOwnership ownership, Authorizer authorizer, InstantSource clock,
             RandomGenerator random) {
@@ -55,7 +55,7 @@ public final class Registry {
         return writes;
     }
 
-    /** Admission, for endpoints whose creations store nothing. */
+    /** Returns the admission chain, for endpoints whose creates are not persisted. */
     public AdmissionChain admission() {
         return writes.admission();
     }
@@ -68,7 +68,7 @@ public final class Registry {
         return patcher;
     }
 
-    /** Reads one object; {@code resourceVersion} as {@link io.myriad.apiserver.storage.ObjectStorage#get} takes it. */
+    /** Gets an object. For {@code resourceVersion}, see {@link io.myriad.apiserver.storage.ObjectStorage#get}. */
     public Result get(ServedResource resource, String namespace, String name, String resourceVersion) {
         CachedObject object = resource.storage().get(namespace, name, resourceVersion);
         if (object == null) {
@@ -77,27 +77,26 @@ public final class Registry {
         return new Result.Stored(200, resource, object);
     }
 
-    /** Lists objects. */
     public Result list(ServedResource resource, ListQuery query) {
         return new Result.Listing(resource, resource.storage().list(query));
     }
 
-    /** Creates an object from a tree that was decoded but not defaulted; the tree is used up. */
+    /** Creates an object from a tree that was decoded but not defaulted. The tree is modified. */
     public Result create(ServedResource resource, ObjectNode object, WriteRequest request) {
         return creator.create(resource, object, request);
     }
 
-    /** Replaces an object, or its status; the tree was decoded but not defaulted, and is used up. */
+    /** Updates an object or its status from a tree that was decoded but not defaulted. The tree is modified. */
     public Result update(ServedResource resource, Strategy.Target target, ObjectNode object, WriteRequest request) {
         return updater.update(resource, Updater.Scope.of(resource, target), replacement(resource, object, request),
                 request, createCheck(resource, target, request, false));
     }
 
     /**
-     * Replaces an object if only a time is new that its holder renews.
+     * The fast path for an update that changes only a timestamp, such as a Lease renewal.
      *
      * @param sent the object in its protobuf envelope
-     * @return null when nothing was done: {@link #update} has to be called then
+     * @return null if the fast path does not apply; the caller must then call {@link #update}
      */
     public @Nullable Result renew(ServedResource resource, byte[] sent, WriteRequest request) {
         return renewer.renew(resource, sent, request);
@@ -119,7 +118,7 @@ public final class Registry {
             }
             ObjectNode object = sent.deepCopy();
             if (existing == null) {
-                // A new object's version is of no account, whatever was sent.
+                // On create-on-update, the resource version in the request is ignored.
                 Metadata.of(object).resourceVersion("");
             }
             writes.ownership().recordUpdate(resource, existing, object, request);
@@ -128,9 +127,9 @@ public final class Registry {
     }
 
     /**
-     * Patches an object, or its status.
+     * Patches an object or its status.
      *
-     * @param force whether an apply takes fields over from other managers
+     * @param force whether an apply takes ownership of conflicting fields
      */
     public Result patch(ServedResource resource, Strategy.Target target, PatchType type, byte[] patch, boolean force,
             WriteRequest request) {
@@ -166,14 +165,13 @@ public final class Registry {
         };
     }
 
-    /** Deletes an object. */
     public Result delete(ServedResource resource, WriteRequest request, DeleteOptions options) {
         return options.unreadable()
                 ? unreadableDeleter.delete(resource, request)
                 : deleter.delete(resource, request, options);
     }
 
-    /** Deletes what a list finds. */
+    /** Deletes all objects that match a list query. */
     public Result deleteCollection(ServedResource resource, ListQuery query, WriteRequest request,
             DeleteOptions options) {
         options.validateForCollection();

@@ -14,7 +14,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Writes objects on behalf of the server itself through the registry. */
 public final class RegistryWriter implements ObjectWriter {
-    /** Whom the server acts as. */
+    /** The loopback user as which the server writes. */
     public static final User SERVER = new User("system:apiserver", "",
             List.of("system:masters", "system:authenticated"), Map.of());
 
@@ -23,7 +23,7 @@ public final class RegistryWriter implements ObjectWriter {
     private final Supplier<ResourceCatalog.State> catalog;
     private final Supplier<Registry> registry;
 
-    /** @param registry where to write; asked for at each write, for those who need a writer to make the registry */
+    /** @param registry supplied lazily, because building the registry requires a writer */
     public RegistryWriter(Supplier<ResourceCatalog.State> catalog, Supplier<Registry> registry) {
         this.catalog = catalog;
         this.registry = registry;

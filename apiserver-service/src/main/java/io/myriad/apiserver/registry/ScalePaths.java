@@ -3,11 +3,11 @@ package io.myriad.apiserver.registry;
 import java.util.List;
 
 /**
- * Where the parent keeps what a Scale shows.
+ * The paths of the Scale's fields in the parent object.
  *
- * @param specReplicas the wanted number
- * @param statusReplicas the actual number
- * @param selector a label selector as an object, a map of labels, or text; empty where there is none
+ * @param specReplicas the desired replicas
+ * @param statusReplicas the observed replicas
+ * @param selector the label selector, as a LabelSelector, a map or a string; empty if there is none
  */
 public record ScalePaths(List<String> specReplicas, List<String> statusReplicas, List<String> selector) {
     /** Where built-in kinds keep it. */

@@ -23,10 +23,10 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 public final class SchemaOwnership implements FieldOwnership {
     private final Supplier<ResourceCatalog.State> catalog;
     private final InstantSource clock;
-    /** By their paths, which are constants of the strategies. */
+    /** Cached field sets by their paths, which are constants of the strategies. */
     private final Map<Set<String>, FieldSet> resetFields = new ConcurrentHashMap<>();
 
-    /** @param catalog what is served, for kinds of several versions */
+    /** @param catalog the served resources, for converting between versions of a kind */
     public SchemaOwnership(Supplier<ResourceCatalog.State> catalog, InstantSource clock) {
         this.catalog = catalog;
         this.clock = clock;
@@ -60,14 +60,14 @@ public final class SchemaOwnership implements FieldOwnership {
         Set<String> paths = switch (subresource) {
             case "status" -> strategy.resetFields(Strategy.Target.STATUS);
             case "approval" -> Set.of("spec", "status.certificate");
-            // Upstream keeps what is sent here in managed fields, also what it does not change.
+            // For these subresources upstream records ownership of all fields sent, even those that it ignores.
             case "ephemeralcontainers", "resize" -> Set.of();
             default -> strategy.resetFields(Strategy.Target.MAIN);
         };
         return resetFields.computeIfAbsent(paths, FieldSet::ofPaths);
     }
 
-    /** What was written through another API group, as Events can be, is forgotten. */
+    /** Returns the version converter. Entries written through another API group, as for Events, are dropped. */
     private Versions versions(ServedResource resource) {
         return (object, apiVersion) -> {
             GroupVersionKind wanted = GroupVersionKind.of(apiVersion, resource.kind().kind());

@@ -34,7 +34,6 @@ import io.myriad.apiserver.storage.ObjectStorage;
  */
 public record ServedResource(Resource resource, Strategy strategy, ObjectStorage storage, ObjectForm form,
         WriteHooks hooks, @Nullable CustomKind customKind) {
-    /** Whether this is a custom resource. */
     public boolean custom() {
         return customKind != null;
     }
@@ -48,7 +47,7 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
         return conform(JsonReader.read(json, null));
     }
 
-    /** Reads what server-side apply has merged. */
+    /** Decodes the result of server-side apply as an object of this kind. */
     ObjectNode readApplied(ObjectNode merged) {
         CustomKind kind = customKind;
         if (kind == null) {
@@ -110,7 +109,7 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
             fields.forEach(field -> names.put(field, field));
         }
         if (groupResource().equals("pods")) {
-            names.put("spec.host", "spec.nodeName"); // its former name
+            names.put("spec.host", "spec.nodeName"); // the legacy name of spec.nodeName
         }
         return names;
     }

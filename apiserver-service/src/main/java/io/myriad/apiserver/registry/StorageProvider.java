@@ -11,11 +11,11 @@ import io.myriad.apiserver.storage.StoredKind;
 /** Provides the storage of resources. Versions and groups that share objects share their storage. */
 public interface StorageProvider {
     /**
-     * Where a resource's objects are.
+     * The storage of a resource.
      *
-     * @param storage the objects
-     * @param storedKind the kind and version in which they are stored
-     * @param encoding how they are stored
+     * @param storage the object storage
+     * @param storedKind the storage version
+     * @param encoding the storage encoding
      */
     record Stored(ObjectStorage storage, GroupVersionKind storedKind, StoredKind.Encoding encoding) {}
 

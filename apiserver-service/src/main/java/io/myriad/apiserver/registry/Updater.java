@@ -22,7 +22,7 @@ import io.myriad.apiserver.storage.CachedObject;
  * store.
  */
 public final class Updater {
-    /** How often a change is made again because others write the same object, before the client gets the conflict. */
+    /** The maximum number of attempts on conflicts, before the conflict is returned to the client. */
     private static final int MAX_ATTEMPTS = 32;
 
     public static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
@@ -31,8 +31,8 @@ public final class Updater {
     /** Makes the new object. */
     public interface Change {
         /**
-         * @param existing the current object, not to be changed; null when there is none and one may be created
-         * @return the new object, defaulted, with its ownership recorded
+         * @param existing the current object, which must not be modified; null for a create-on-update
+         * @return the new object, with defaults and managed fields
          */
         ObjectNode apply(@Nullable ObjectNode existing);
     }
@@ -73,7 +73,7 @@ public final class Updater {
         }
     }
 
-    /** Decides whether a user who may change objects may also create this one. */
+    /** Authorizes the {@code create} verb for a create-on-update. */
     interface CreateCheck {
         void check();
     }
@@ -103,7 +103,7 @@ public final class Updater {
                     return result;
                 }
             } catch (StatusException refused) {
-                // Perhaps only because the cache is behind.
+                // The failure may be due to a stale cached object: report it only after a consistent read.
                 if (fresh) {
                     throw refused;
                 }
@@ -125,7 +125,7 @@ public final class Updater {
         return one == null || other == null ? one == other : one.resourceVersion() == other.resourceVersion();
     }
 
-    /** One try; null when the object has changed meanwhile. */
+    /** Makes one update attempt. Returns null on a conflict. */
     private @Nullable Result attempt(ServedResource resource, Scope scope, Change change, WriteRequest request,
             @Nullable CreateCheck createCheck, @Nullable CachedObject current, boolean fresh) {
         if (current == null) {
@@ -155,7 +155,7 @@ public final class Updater {
                 return Result.Tree.of(200, resource, shown);
             }
             if (resource.storage().isStored(current, bytes)) {
-                // Nothing changed: nothing is written, provided that this is what the store has.
+                // A no-op update is not written, provided that the cached object is still current.
                 CachedObject now = fresh
                         ? current
                         : resource.storage().get(request.namespace(), request.name(), "");
@@ -243,8 +243,8 @@ public final class Updater {
     }
 
     /**
-     * Lets hooks prepare a write. If they reject it, what validation finds comes first: upstream allocates for valid changes
-     * only. For new objects it is the other way round.
+     * Runs the write hooks. If they reject the update, validation errors take precedence, because upstream allocates
+     * only for valid updates. On a create the order is reversed.
      */
     private static WriteHooks.Outcome runHooks(ServedResource resource, ObjectNode object, ObjectNode old,
             WriteRequest request, Runnable validation) {
@@ -258,7 +258,7 @@ public final class Updater {
         }
     }
 
-    /** Whether the write takes away what kept a deleted object. */
+    /** Whether the update removes the last finalizer of a terminating object, so that it must be deleted. */
     private static boolean vanishes(ServedResource resource, ObjectNode object, ObjectNode old) {
         Metadata before = Metadata.of(old);
         Long grace = before.deletionGracePeriodSeconds();

@@ -22,12 +22,14 @@ import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /** The dependencies and common steps of all writes: clock, randomness, admission, and managed fields. */
 public final class Writes {
-    /** Letters of generated name suffixes: no vowels, so that no words appear, and nothing that is mistaken for another. */
+    /**
+     * The alphabet of generated name suffixes: no vowels, so that no words appear, and no easily confused characters.
+     */
     private static final String SUFFIX_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int SUFFIX_LENGTH = 5;
     private static final int MAX_GENERATED_PREFIX = 63 - SUFFIX_LENGTH;
 
-    /** Stored objects must remain readable, also inside a list, a table or an AdmissionReview. */
+    /** The nesting limit of stored objects, with a margin for wrapping them in a list, Table or AdmissionReview. */
     private static final int MAX_DEPTH = CodecLimits.MAX_DEPTH - 10;
 
     private final AdmissionChain admission;
@@ -54,7 +56,7 @@ public final class Writes {
         return clock.instant();
     }
 
-    /** A name from a {@code generateName}. */
+    /** Appends a random suffix to a {@code generateName} prefix. */
     String generatedName(String prefix) {
         StringBuilder name = new StringBuilder(
                 prefix.length() > MAX_GENERATED_PREFIX ? prefix.substring(0, MAX_GENERATED_PREFIX) : prefix);
@@ -64,7 +66,7 @@ public final class Writes {
         return name.toString();
     }
 
-    /** Gives a new object its uid and creation time, and takes away what only the server may set. */
+    /** Sets the UID and creation timestamp of a new object, and clears the fields that only the server may set. */
     void initialize(Metadata metadata) {
         for (String field : List.of("deletionTimestamp", "deletionGracePeriodSeconds", "selfLink")) {
             metadata.node().remove(field);
@@ -98,12 +100,12 @@ public final class Writes {
         }
     }
 
-    /** Removes owner references that were sent twice, and says so. */
+    /** Removes duplicate owner references with a warning. */
     static void removeDuplicateOwners(ObjectNode object, WriteRequest request) {
         removeDuplicateOwners(object, request, "");
     }
 
-    /** The same for what admission plugins made of the object, and for patches, which are looked at only then. */
+    /** Removes duplicate owner references after mutating admission, which is the only time that patches are checked. */
     static void removeDuplicateOwnersAfterAdmission(ObjectNode object, WriteRequest request) {
         removeDuplicateOwners(object, request, " after mutating admission happens");
     }
@@ -120,13 +122,13 @@ public final class Writes {
 
     AdmissionPlugin.Attributes attributes(AdmissionPlugin.Operation operation, ServedResource resource,
             WriteRequest request, String name, @Nullable ObjectNode object, @Nullable ObjectNode old) {
-        // Writing a namespace is a write in the namespace itself.
+        // For a Namespace, the namespace attribute is its own name.
         String namespace = resource.groupResource().equals("namespaces") ? name : request.namespace();
         return new AdmissionPlugin.Attributes(operation, resource.name(), resource.kind(), request.subresource(),
                 namespace, name, request.user(), object, old, request.dryRun(), request.warnings());
     }
 
-    /** Refuses the object when there is something wrong with it; as upstream, names the kind as it is stored. */
+    /** Throws an Invalid error if there are validation errors. As upstream, it names the stored kind. */
     static void requireValid(ServedResource resource, ObjectNode object, List<FieldError> metadataErrors,
             List<FieldError> kindErrors) {
         List<FieldError> errors = new ArrayList<>(metadataErrors);
@@ -142,12 +144,12 @@ public final class Writes {
         }
     }
 
-    /** Whether anything but metadata and status differs. */
+    /** Whether any field other than metadata and status differs. */
     static boolean contentChanged(ObjectNode object, ObjectNode old) {
         return !content(object).equals(VALUES, content(old));
     }
 
-    /** The same number is the same in whatever Java type. */
+    /** Compares numbers by value, regardless of their Java type. */
     private static final Comparator<JsonNode> VALUES = (one, other) -> one.isNumber() && other.isNumber()
             ? one.decimalValue().compareTo(other.decimalValue())
             : one.equals(other) ? 0 : 1;

@@ -6,7 +6,7 @@ import java.time.Instant;
 
 import io.myriad.api.value.Timestamps;
 
-/** Durations for people: two or three significant figures, as apimachinery's {@code HumanDuration}. */
+/** Formats durations with two or three significant figures, like apimachinery's {@code HumanDuration}. */
 final class Ages {
     static final String UNKNOWN = "<unknown>";
 
@@ -14,17 +14,17 @@ final class Ages {
     private static final long HOUR = 60 * MINUTE;
     private static final long DAY = 24 * HOUR;
     private static final long YEAR = 365 * DAY;
-    /** Clocks may differ by this many seconds before a time counts as wrong. */
+    /** The clock skew up to which a time in the future is not shown as invalid. */
     private static final long TOLERATED_SECONDS = 1;
 
     private Ages() {}
 
-    /** How long ago a time was, {@code <unknown>} when it is empty. */
+    /** Formats the age of a timestamp; {@code <unknown>} if it is empty. */
     static String since(String time, Instant now) {
         return time.isEmpty() ? UNKNOWN : between(time, now);
     }
 
-    /** How much time lies between a time and a later one, {@code <invalid>} when the text is no time. */
+    /** Formats the duration from a timestamp to {@code end}; {@code <invalid>} if the timestamp is malformed. */
     static String between(String start, Instant end) {
         try {
             return format(Duration.between(Timestamps.parse(start), end));

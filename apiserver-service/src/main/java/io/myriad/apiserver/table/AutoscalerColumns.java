@@ -8,7 +8,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
 
-/** The columns of autoscalers, in either version: what each metric is, and what it should be. */
+/** The columns of HorizontalPodAutoscalers in both versions, with the current and target value of each metric. */
 final class AutoscalerColumns {
     private static final int SHOWN_METRICS = 2;
 
@@ -77,7 +77,7 @@ final class AutoscalerColumns {
         return name + ": " + now + "/" + percent(target.at("averageUtilization"), "<auto>");
     }
 
-    /** The value that a metric has, unknown where it was not reported. */
+    /** Returns the current value of a metric, or {@code <unknown>} if it has not been reported. */
     private static String current(ObjectView status, String field) {
         return status.isPresent() ? quantity(status.at("current").at(field)) : Ages.UNKNOWN;
     }

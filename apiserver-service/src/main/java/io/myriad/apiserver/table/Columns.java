@@ -34,17 +34,17 @@ public final class Columns<V> {
         this.view = view;
     }
 
-    /** Columns that begin with the object's name. */
+    /** Returns a column set whose first column is the object's name. */
     static Columns<Row> named() {
         return of(row -> row).name(Row::name);
     }
 
-    /** Columns whose cells are made from a view of the row. */
+    /** Returns a column set whose cells are computed from a view of the row. */
     static <V> Columns<V> of(Function<Row, V> view) {
         return new Columns<>(view);
     }
 
-    /** The column that identifies the object. */
+    /** Adds the Name column. */
     Columns<V> name(Function<V, String> cell) {
         return add("Name", "string", "name", NAME_DESCRIPTION, text(cell));
     }
@@ -61,7 +61,7 @@ public final class Columns<V> {
         return add(name, "boolean", "", "", view -> NODES.booleanNode(cell.test(view)));
     }
 
-    /** A column whose cells need not be of its type, as some of upstream's are not. */
+    /** Adds a column whose cells need not match its declared type, as with some upstream columns. */
     Columns<V> value(String name, String type, Function<V, JsonNode> cell) {
         return add(name, type, "", "", cell);
     }
@@ -70,13 +70,13 @@ public final class Columns<V> {
         return add("Age", "string", "", AGE_DESCRIPTION, text(cell));
     }
 
-    /** Columns from here on are for wide output only. */
+    /** Marks the following columns as shown only in wide output. */
     Columns<V> wide() {
         priority = 1;
         return this;
     }
 
-    /** Columns from here on are always shown. */
+    /** Marks the following columns as always shown. */
     Columns<V> narrow() {
         priority = 0;
         return this;
@@ -98,24 +98,23 @@ public final class Columns<V> {
         return view -> NODES.stringNode(cell.apply(view));
     }
 
-    /** What the columns are. */
     public List<ColumnDefinition> definitions() {
         return List.copyOf(definitions);
     }
 
     /**
-     * An object as a row.
+     * A table row.
      *
-     * @param cells one for each column
-     * @param condition what the row says about the object as a whole, or null
+     * @param cells one cell per column
+     * @param condition the row's condition, or null
      */
     public record Printed(List<JsonNode> cells, @Nullable RowCondition condition) {}
 
     /**
-     * Prints an object.
+     * Converts an object to a table row.
      *
      * @param object the object in a served version of its kind
-     * @param now when ages are told
+     * @param now the reference time for ages
      */
     public Printed print(ObjectView object, Instant now) {
         V seen = view.apply(new Row(object, now));

@@ -11,17 +11,17 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.value.Timestamps;
 
-/** The columns of a custom resource: its name, and what its definition lists in {@code additionalPrinterColumns}. */
+/** The columns of a custom resource: its name and the CRD's {@code additionalPrinterColumns}. */
 public final class CustomColumns {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private CustomColumns() {}
 
     /**
-     * The columns of a version of a custom resource.
+     * Returns the columns of a version of a custom resource.
      *
-     * @param printerColumns the version's {@code additionalPrinterColumns}; empty or missing for the object's age alone.
-     *            A column whose path is malformed has empty cells
+     * @param printerColumns the version's {@code additionalPrinterColumns}; if there are none, only the age is shown. A
+     *         column with a malformed path has empty cells
      */
     public static Columns<?> of(JsonNode printerColumns) {
         Columns<Row> columns = Columns.named();
@@ -38,7 +38,7 @@ public final class CustomColumns {
         return columns;
     }
 
-    /** No or one path. */
+    /** Compiles a path. The list is empty if the path is malformed. */
     private static List<JsonPath> compile(String text) {
         try {
             return List.of(JsonPath.compile(text));
@@ -57,7 +57,7 @@ public final class CustomColumns {
         return NODES.nullNode();
     }
 
-    /** The value as the column's type wants it; null where it is of another type. */
+    /** Converts a value to the column's type; null if it has a different type. */
     private static JsonNode cell(JsonNode value, String type, Instant now) {
         return switch (type) {
             case "string" -> value.isNull() ? value : NODES.stringNode(text(value));

@@ -11,14 +11,14 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.JsonValues;
 
 /**
- * A path into JSON, in the dialect of kubectl and of printer columns: {@code .spec.ports[0].name}, {@code ['a.b']},
+ * A JSONPath expression in the dialect of kubectl and printer columns: {@code .spec.ports[0].name}, {@code ['a.b']},
  * {@code .list[*].x}, {@code [1:3]}, {@code [-1]}, {@code ..name}, {@code [0,2]},
- * {@code .status.conditions[?(@.type=="Ready")].status}. Compiled once, then safe for any thread.
+ * {@code .status.conditions[?(@.type=="Ready")].status}. Immutable once compiled.
  */
 final class JsonPath {
-    /** How many values one step may give; what is beyond is left out. */
+    /** The maximum number of results of one step; further ones are dropped. */
     static final int MAX_VALUES = 10_000;
-    /** How many values one evaluation may visit. A path that needs more finds nothing. */
+    /** The maximum number of values visited per evaluation. A path that exceeds it yields no results. */
     private static final int MAX_VISITS = 200_000;
     private static final int COMPARED_CHARACTERS_PER_VISIT = 64;
 
@@ -30,14 +30,14 @@ final class JsonPath {
 
     private record Descent() implements Step {}
 
-    /** Elements from {@code start} to before {@code end}; null stands for the list's own bounds. */
+    /** An array slice from {@code start} (inclusive) to {@code end} (exclusive); null means the array's bound. */
     private record Slice(@Nullable Integer start, @Nullable Integer end, int step) implements Step {}
 
     private record Element(int index) implements Step {}
 
     private record Union(List<JsonPath> paths) implements Step {}
 
-    /** The elements for which a comparison holds; without operator those that have the left side. */
+    /** Selects the elements for which a comparison holds or, without an operator, in which the left path exists. */
     private record Filter(JsonPath left, @Nullable String operator, @Nullable JsonPath right,
             @Nullable JsonNode literal) implements Step {}
 
@@ -56,7 +56,7 @@ final class JsonPath {
         return new JsonPath(new Parser(text).parse());
     }
 
-    /** Every value that the path leads to; none where it leads nowhere. What lies beside its first names is not decoded. */
+    /** Returns all values that the path selects. Only the subtree under its leading field names is decoded. */
     List<JsonNode> find(ObjectView root) {
         ObjectView view = root;
         int names = 0;

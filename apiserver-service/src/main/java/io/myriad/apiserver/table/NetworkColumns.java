@@ -123,7 +123,7 @@ final class NetworkColumns {
                 .text("Ports", row -> row.at("spec", "tls").isEmpty() ? "80" : "80, 443").age(Row::age);
     }
 
-    /** The first hosts; rules beyond the last one shown are counted whether they have a host or not. */
+    /** Formats the first hosts of an Ingress. The count of remaining rules includes those without a host. */
     private static String hosts(Row row) {
         List<String> hosts = new ArrayList<>();
         ObjectView rules = row.at("spec", "rules");

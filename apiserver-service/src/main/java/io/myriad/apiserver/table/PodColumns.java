@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.codec.ObjectView;
 
 /**
- * A pod as one line: what its containers and its deletion make of its phase. The rules, and their order, are those of
- * upstream's printer, as people and scripts know its words.
+ * The columns of pods, whose Status is derived from the phase, the container states and the deletion timestamp. The
+ * rules and their order match upstream's printer, because users and scripts rely on its output.
  */
 final class PodColumns {
     private static final RowCondition SUCCEEDED = new RowCondition("Completed", "True", "Succeeded",
@@ -74,7 +74,7 @@ final class PodColumns {
                 .text("Readiness Gates", PodColumns::readinessGates).condition(PodColumns::rowCondition);
     }
 
-    /** Reads the init containers; whether all of them are done (or run, where they are sidecars). */
+    /** Processes the init containers. Returns whether all have completed or, for sidecars, started. */
     private boolean readInitContainers() {
         int done = 0;
         for (ObjectView container : status.at("initContainerStatuses")) {

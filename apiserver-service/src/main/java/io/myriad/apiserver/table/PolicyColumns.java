@@ -10,7 +10,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
 
-/** The columns of what rules the API itself: bindings, admission, priority, certificates, extensions, leases. */
+/** The columns of role bindings, admission configurations, priorities, certificates, API extensions and Leases. */
 final class PolicyColumns {
     private PolicyColumns() {}
 
@@ -37,7 +37,7 @@ final class PolicyColumns {
         return Columns.named().integer("Webhooks", row -> row.at("webhooks").size()).age(Row::age);
     }
 
-    /** @param rules what the policy consists of: {@code validations} or {@code mutations} */
+    /** @param rules the spec field whose entries are counted: {@code validations} or {@code mutations} */
     static Columns<Row> admissionPolicies(String heading, String rules) {
         return Columns.named().integer(heading, row -> row.at("spec", rules).size())
                 .text("ParamKind",

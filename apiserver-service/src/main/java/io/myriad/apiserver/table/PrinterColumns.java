@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.apiserver.registry.ServedResource;
 
-/** Knows the printer columns of every resource, and the time by which they tell ages. Thread-safe. */
+/** Provides the printer columns of every resource, and the clock for their age cells. Thread-safe. */
 public final class PrinterColumns {
     private final TableColumns builtin = new TableColumns();
     private final Function<GroupVersionKind, @Nullable Columns<?>> custom;
     private final InstantSource clock;
 
     /**
-     * @param clock tells the time for ages
-     * @param custom the columns of custom resources, null for kinds that are none
+     * @param clock the clock for age cells
+     * @param custom returns the columns of a custom resource's kind, or null for other kinds
      */
     public PrinterColumns(InstantSource clock, Function<GroupVersionKind, @Nullable Columns<?>> custom) {
         this.clock = clock;
@@ -30,7 +30,7 @@ public final class PrinterColumns {
         return columns == null ? of(resource.kind()) : columns;
     }
 
-    /** The columns of a built-in kind, which need not be stored. */
+    /** Returns the columns of a built-in kind, including kinds that are not persisted. */
     public Columns<?> of(GroupVersionKind kind) {
         return builtin.columnsFor(kind);
     }

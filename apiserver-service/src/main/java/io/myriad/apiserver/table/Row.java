@@ -36,7 +36,7 @@ final class Row {
         return metadata.at("name").text();
     }
 
-    /** What is at a path; absent where nothing is. */
+    /** Returns the value at a path, which may be absent. */
     ObjectView at(String... path) {
         ObjectView view = object;
         for (String name : path) {
@@ -45,17 +45,17 @@ final class Row {
         return view;
     }
 
-    /** Whether something other than null is at a path. */
+    /** Whether the value at a path is present and not null. */
     boolean has(String... path) {
         return at(path).isPresent();
     }
 
-    /** The text at a path, empty where there is none; numbers count as their text. */
+    /** Returns the string or formatted number at a path; empty if it is absent. */
     String text(String... path) {
         return at(path).text();
     }
 
-    /** The text at a path, or another one where it is absent or empty. */
+    /** Returns the string at a path, or the default if it is absent or empty. */
     String textOr(String defaultValue, String... path) {
         String text = text(path);
         return text.isEmpty() ? defaultValue : text;
@@ -70,19 +70,19 @@ final class Row {
         return at(path).flag(defaultValue);
     }
 
-    /** How old the object is. */
+    /** Returns the formatted age of the object. */
     String age() {
         return Ages.since(metadata.at("creationTimestamp").text(), now);
     }
 
-    /** How long ago the time at a path was. */
+    /** Returns the formatted age of the timestamp at a path. */
     String since(String... path) {
         return Ages.since(text(path), now);
     }
 
     boolean isDeleted() { return metadata.at("deletionTimestamp").isPresent(); }
 
-    /** The labels or other texts at a path as {@code a=b,c=d}, sorted. */
+    /** Formats the string map at a path as {@code a=b,c=d}, sorted by key. */
     String labels(String... path) {
         Map<String, String> sorted = new TreeMap<>();
         at(path).entries((key, value) -> sorted.put(key, value.text()));
@@ -91,7 +91,7 @@ final class Row {
         return text.isEmpty() ? NONE : text.toString();
     }
 
-    /** The label selector at a path in the selector grammar. */
+    /** Formats the label selector at a path in selector syntax. */
     String selector(String... path) {
         try {
             String text = LabelSelector.of(at(path).tree()).toString();
@@ -101,7 +101,7 @@ final class Row {
         }
     }
 
-    /** One text from each element of the list at a path, joined by commas. */
+    /** Maps each element of the list at a path to a string, and joins them with commas. */
     String join(Function<ObjectView, String> text, String... path) {
         List<String> texts = new ArrayList<>();
         at(path).forEach(element -> texts.add(text.apply(element)));
@@ -137,13 +137,13 @@ final class Row {
         return null;
     }
 
-    /** Whether the condition of a type is there and true. */
+    /** Whether the condition is present with status {@code True}. */
     boolean isTrue(String conditionType) {
         ObjectView condition = condition(conditionType);
         return condition != null && condition.at("status").text().equals("True");
     }
 
-    /** The first texts of a list that may be long, and how many more there are. */
+    /** Joins the first {@code shown} strings and appends the count of the remaining ones. */
     static String abbreviate(List<String> texts, int shown) {
         String text = String.join(",", texts.subList(0, Math.min(shown, texts.size())));
         return texts.size() > shown ? text + " + " + (texts.size() - shown) + " more..." : text;

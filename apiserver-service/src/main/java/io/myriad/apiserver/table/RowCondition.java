@@ -4,12 +4,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a row says about its object as a whole, such as that a pod has ended and may be shown dimmed.
+ * A {@code TableRowCondition}, such as that a pod has completed, which clients may show dimmed.
  *
  * @param type such as {@code Completed}
  * @param status such as {@code True}
- * @param reason one word
- * @param message a sentence
+ * @param reason a one-word reason
+ * @param message a human-readable message
  */
 public record RowCondition(String type, String status, String reason, String message) {
     /** The condition as JSON. */

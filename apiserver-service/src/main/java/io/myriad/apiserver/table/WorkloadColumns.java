@@ -13,11 +13,11 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
 
-/** The columns of what makes pods, and of what bounds it. */
+/** The columns of workload resources, pod templates and PodDisruptionBudgets. */
 final class WorkloadColumns {
     private static final String[] TEMPLATE = {"spec", "template"};
     private static final String[] JOB_TEMPLATE = {"spec", "jobTemplate", "spec", "template"};
-    /** Conditions that name the status of a job that is neither done nor being deleted, the first one first. */
+    /** The conditions shown as the status of an unfinished Job that is not being deleted, in order of precedence. */
     private static final List<String> JOB_CONDITIONS = List.of("Suspended", "FailureTarget", "SuccessCriteriaMet");
 
     private WorkloadColumns() {}

@@ -31,15 +31,15 @@ public final class AuthenticationConfiguration implements Authenticator {
             "apiserver.config.k8s.io/v1beta1 AuthenticationConfiguration",
             "apiserver.config.k8s.io/v1alpha1 AuthenticationConfiguration");
     private static final int MAX_ISSUERS = 64;
-    /** The algorithms with public keys that kube-apiserver accepts. */
+    /** The asymmetric signing algorithms that kube-apiserver accepts. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512, JWSAlgorithm.PS256,
             JWSAlgorithm.PS384, JWSAlgorithm.PS512);
 
     /**
-     * What the {@code --oidc-*} flags say.
+     * The values of the {@code --oidc-*} flags.
      *
-     * @param usernamePrefix empty for the issuer's URL, {@code -} for none
+     * @param usernamePrefix empty to use the issuer's URL, {@code -} for no prefix
      */
     public record Flags(String issuer, String clientId, @Nullable Path authorities, String usernameClaim,
             String usernamePrefix, String groupsClaim, String groupsPrefix, Map<String, String> requiredClaims,
@@ -54,10 +54,10 @@ public final class AuthenticationConfiguration implements Authenticator {
     }
 
     /**
-     * Reads a file. No issuer is contacted yet.
+     * Reads a configuration file without contacting any issuer.
      *
-     * @param reserved the issuers of service account tokens, which no entry may have
-     * @throws IOException when it cannot be read or is invalid; the message names the file and the field
+     * @param reserved the service account issuers, which no entry may use
+     * @throws IOException if the file is unreadable or invalid; the message names the file and the field
      */
     public static AuthenticationConfiguration read(Path file, List<String> reserved, InstantSource clock)
             throws IOException {
@@ -135,7 +135,7 @@ public final class AuthenticationConfiguration implements Authenticator {
         return entry;
     }
 
-    /** Which requests may be anonymous; null if the configuration does not say. */
+    /** Returns the anonymous authentication settings; null if the configuration has none. */
     public @Nullable AnonymousAccess anonymous() {
         return anonymous;
     }

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.Reloaded;
 
-/** Reads {@code --authentication-config} at the start and after each change, which must leave anonymous access alone. */
+/**
+ * Loads {@code --authentication-config} at startup and on each change. A reload must not change the anonymous settings.
+ */
 public final class AuthenticationFile implements Reloaded.Source<AuthenticationConfiguration> {
     private final Path file;
     private final List<String> reserved;

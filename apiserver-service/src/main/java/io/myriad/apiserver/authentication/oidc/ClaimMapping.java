@@ -14,15 +14,15 @@ import io.myriad.cel.ClaimValues;
 /**
  * Maps a claim with an optional prefix, or a CEL expression, to an attribute of the user.
  *
- * @param claim the claim's name; empty with an expression
- * @param prefix before each value of the claim
- * @param expression over {@code claims}, or null
+ * @param claim the claim's name; empty if there is an expression
+ * @param prefix prepended to each value of the claim
+ * @param expression a CEL expression over {@code claims}, or null
  */
 record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression expression) {
     /** Maps nothing. */
     static final ClaimMapping NONE = new ClaimMapping("", "", null);
 
-    /** A single string. A claim has to be present. */
+    /** Maps the claims to a single string. A named claim must be present. */
     String value(JsonNode claims) throws InvalidTokenException {
         if (expression == null) {
             return claim.isEmpty() ? "" : prefix + Claims.required(claims, claim);
@@ -30,7 +30,9 @@ record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression e
         return text(evaluate(expression, "claims", ClaimValues.of(claims)));
     }
 
-    /** A string or a list of strings; none for a missing claim. Empty strings of an expression are left out. */
+    /**
+     * Maps the claims to a list of strings; empty for a missing claim. Empty strings from an expression are dropped.
+     */
     List<String> values(JsonNode claims) throws InvalidTokenException {
         if (expression == null) {
             return claim.isEmpty()

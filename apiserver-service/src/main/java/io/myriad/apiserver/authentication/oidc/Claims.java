@@ -11,12 +11,12 @@ import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.requ
 
 /** Reads the values of claims as Go's JSON decoder does: no type is converted, and null is the zero value. */
 final class Claims {
-    /** Later times overflow in Go, and count as the distant past. */
+    /** Larger timestamps overflow in Go, and are treated as the distant past. */
     private static final double MAX_SECONDS = 9.223371974e18;
 
     private Claims() {}
 
-    /** A registered claim. Go matches its name in any case, and the last match counts. */
+    /** Returns a registered claim. As in Go, names match case-insensitively and the last match wins. */
     static JsonNode registered(JsonNode claims, String name) {
         JsonNode found = MissingNode.getInstance();
         for (Map.Entry<String, JsonNode> claim : claims.properties()) {
@@ -58,7 +58,7 @@ final class Claims {
         return value;
     }
 
-    /** A time in seconds since 1970, which may be in quotes. */
+    /** Parses a NumericDate: seconds since the epoch, which may be quoted. */
     static long seconds(JsonNode value, String name) throws InvalidTokenException {
         String number = value.isNumber() ? value.asString() : value.stringValue("");
         require(number.matches("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][-+]?[0-9]++)?"),

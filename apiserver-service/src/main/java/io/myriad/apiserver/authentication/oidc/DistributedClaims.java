@@ -20,13 +20,13 @@ final class DistributedClaims {
     static final String NAMES = "_claim_names";
     static final String SOURCES = "_claim_sources";
 
-    /** As long as kube-apiserver caches the user of a token. */
+    /** The same TTL as kube-apiserver's token cache. */
     private static final Duration CACHE_TIME = Duration.ofSeconds(10);
-    /** Beyond these numbers of entries, a cache is emptied. */
+    /** The maximum sizes of the caches. */
     private static final int MAX_VALUES = 256;
     private static final int MAX_ISSUERS = 64;
 
-    /** An endpoint may answer for each user, so the subject is part of the key. */
+    /** A cache key. It includes the subject, because an endpoint's response may depend on the user. */
     private record Source(String subject, String endpoint, String accessToken) {}
 
     private record Resolved(JsonNode value, Instant until) {}
@@ -46,7 +46,7 @@ final class DistributedClaims {
         this.clock = clock;
     }
 
-    /** Adds the claim to those of a verified token, if it is missing there and has an endpoint. */
+    /** Resolves the claim into those of a verified token, if it is absent there and has a distributed claim source. */
     void expand(ObjectNode claims) throws InvalidTokenException {
         if (claim.isEmpty() || claims.has(claim) || !claims.has(NAMES)) {
             return;

@@ -27,12 +27,12 @@ import tools.jackson.databind.node.ObjectNode;
 import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.require;
 
 /**
- * A signed JWT in compact form, which nobody has vouched for until {@link #verify} returns. Nimbus checks the signature.
- * Its JWT parser is not used, because it converts and rejects other claims than kube-apiserver.
+ * A signed JWT in compact form, which is untrusted until {@link #verify} returns. Nimbus checks the signature. Its JWT
+ * parser is not used, because it converts and rejects claims differently from kube-apiserver.
  */
 final class IdToken {
     private static final int MAX_LENGTH = 64 << 10;
-    /** How far the issuer's clock may be ahead. There is no such leeway for the expiry. */
+    /** The allowed clock skew for {@code nbf}. There is none for {@code exp}. */
     private static final long NOT_BEFORE_LEEWAY_SECONDS = 60;
     /** Google's tokens may name their issuer without a scheme. */
     private static final String GOOGLE = "accounts.google.com";
@@ -51,7 +51,7 @@ final class IdToken {
         this.signature = signature;
     }
 
-    /** Null when the text is no JWT. */
+    /** Parses a token. Returns null if it is not a JWT. */
     static @Nullable IdToken parse(String text) {
         String[] parts = text.length() > MAX_LENGTH || text.contains("=") ? new String[0] : text.split("\\.", -1);
         if (parts.length != 3) {
@@ -71,7 +71,7 @@ final class IdToken {
         }
     }
 
-    /** Line ends are skipped, as the token of a distributed claim may end with one. */
+    /** Decodes base64url, ignoring line breaks, since the token of a distributed claim may end with one. */
     private static byte[] decode(String part) {
         return Base64.getUrlDecoder().decode(part.replace("\r", "").replace("\n", ""));
     }
@@ -83,9 +83,9 @@ final class IdToken {
     }
 
     /**
-     * Checks signature, audience and validity period.
+     * Verifies the signature, audience and validity period.
      *
-     * @param keys those of the token's issuer
+     * @param keys the keys of the token's issuer
      * @return the claims
      */
     ObjectNode verify(JwtSettings.Issuer expected, IssuerKeys keys, Instant now) throws InvalidTokenException {

@@ -27,7 +27,7 @@ final class IssuerClient {
     /** Created on demand, as it has a thread. */
     private @Nullable HttpClient client;
 
-    /** @param tls trusts the issuer, or null for the JVM's certificate authorities */
+    /** @param tls the TLS context that trusts the issuer, or null for the JVM's certificate authorities */
     IssuerClient(@Nullable SSLContext tls) {
         this.tls = tls;
     }
@@ -63,7 +63,7 @@ final class IssuerClient {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
             return (token.isEmpty() ? request : request.header("Authorization", "Bearer " + token)).build();
         } catch (IllegalArgumentException malformed) {
-            // Its message may show the token.
+            // The cause is omitted, because its message may contain the token.
             throw new IOException("GET " + url + ": invalid URL or access token");
         }
     }

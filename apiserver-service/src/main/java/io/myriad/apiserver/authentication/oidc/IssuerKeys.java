@@ -26,15 +26,15 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class IssuerKeys {
     private static final Duration MIN_FETCH_INTERVAL = Duration.ofMillis(250);
-    /** Keys count as stale this long before their {@code max-age}. */
+    /** Keys are considered stale this long before their {@code max-age} ends. */
     private static final Duration STALE_EARLY = Duration.ofSeconds(30);
     private static final Pattern MAX_AGE = Pattern.compile("(?:^|[ ,])max-age=([0-9]{1,9})(?![0-9])");
 
     /**
      * The result of the last fetch.
      *
-     * @param keys those of an earlier fetch if it failed
-     * @param failure why it failed, or empty
+     * @param keys the keys, from an earlier fetch if this one failed
+     * @param failure the error message, or empty
      */
     private record Fetched(List<JWK> keys, long startNanos, Instant freshUntil, String failure) {}
 
@@ -48,8 +48,8 @@ final class IssuerKeys {
     private String keysUrl = "";
 
     /**
-     * @param issuer what the discovery document must name
-     * @param discovery the URL of that document
+     * @param issuer the issuer that the discovery document must declare
+     * @param discovery the URL of the discovery document
      */
     IssuerKeys(String issuer, String discovery, IssuerClient client, InstantSource clock) {
         this.issuer = issuer;
@@ -58,7 +58,7 @@ final class IssuerKeys {
         this.clock = clock;
     }
 
-    /** The usual location of an issuer's discovery document. */
+    /** Returns the default URL of an issuer's discovery document. */
     static String discovery(String issuer) {
         return (issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer)
                 + "/.well-known/openid-configuration";
@@ -67,7 +67,7 @@ final class IssuerKeys {
     /**
      * Whether one of the issuer's keys verifies a token.
      *
-     * @throws InvalidTokenException when no known key does, and the issuer cannot be asked
+     * @throws InvalidTokenException if no cached key does and the keys cannot be fetched
      */
     boolean anyMatch(Predicate<JWK> verifies) throws InvalidTokenException {
         long arrivalNanos = System.nanoTime();
@@ -91,7 +91,7 @@ final class IssuerKeys {
                     Thread.sleep(MIN_FETCH_INTERVAL.minusNanos(System.nanoTime() - last.startNanos));
                     Fetched fetched = fetch();
                     if (Thread.interrupted()) {
-                        // One request's deadline says nothing about the issuer.
+                        // Do not cache the failure: one request's timeout does not mean that the issuer is down.
                         throw new InterruptedException();
                     }
                     last = fetched;

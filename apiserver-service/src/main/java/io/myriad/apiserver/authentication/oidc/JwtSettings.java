@@ -13,19 +13,19 @@ import io.myriad.cel.AdmissionExpression;
 /**
  * How the tokens of one issuer are verified and mapped to users.
  *
- * @param requiredClaims claims that must have this value
- * @param claimRules conditions over {@code claims}
- * @param extra expressions for the user's extra information, by key
- * @param userRules conditions over {@code user}
+ * @param requiredClaims the claims that must have these values
+ * @param claimRules the CEL {@code claimValidationRules}
+ * @param extra the expressions for the user's {@code extra}, by key
+ * @param userRules the {@code userValidationRules}
  */
 record JwtSettings(Issuer issuer, Map<String, String> requiredClaims, List<Rule> claimRules, ClaimMapping username,
         ClaimMapping groups, ClaimMapping uid, Map<String, ClaimMapping> extra, List<Rule> userRules) {
     /**
-     * Who signs tokens, and for whom.
+     * A token issuer and the accepted audiences.
      *
-     * @param discovery the location of its discovery document
-     * @param tls trusts its server, or null for the JVM's certificate authorities
-     * @param audiences a token must name one of them
+     * @param discovery the URL of its discovery document
+     * @param tls the TLS context that trusts it, or null for the JVM's certificate authorities
+     * @param audiences a token must have one of these audiences
      */
     record Issuer(String url, String discovery, @Nullable SSLContext tls, Set<String> audiences,
             Set<JWSAlgorithm> algorithms) {}

@@ -45,7 +45,7 @@ final class JwtSettingsReader {
     JwtSettings read(ConfigNode entry) {
         ConfigNode.Fields jwt = entry.fields("issuer", "claimValidationRules", "claimMappings", "userValidationRules");
         JwtSettings.Issuer issuer = issuer(jwt.at("issuer"));
-        // The expressions in which a check of email_verified counts.
+        // Collects the expressions that are searched for a use of email_verified.
         Set<String> expressions = new HashSet<>();
         Map<String, String> required = new LinkedHashMap<>();
         List<JwtSettings.Rule> claimRules = claimRules(jwt.at("claimValidationRules"), required, expressions);
@@ -129,7 +129,7 @@ final class JwtSettingsReader {
         }
     }
 
-    /** @param required takes the rules about single claims */
+    /** @param required receives the rules that require a claim to have a fixed value */
     private static List<JwtSettings.Rule> claimRules(ConfigNode rules, Map<String, String> required,
             Set<String> expressions) {
         List<JwtSettings.Rule> conditions = new ArrayList<>();

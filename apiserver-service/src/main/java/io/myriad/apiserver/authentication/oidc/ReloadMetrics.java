@@ -13,7 +13,7 @@ import io.micrometer.core.instrument.Tags;
 
 import io.myriad.metrics.GaugeFamily;
 
-/** Counts how often the {@link AuthenticationConfiguration} was read again, with kube-apiserver's names and labels. */
+/** Metrics for reloads of the {@link AuthenticationConfiguration}, with kube-apiserver's names and labels. */
 public final class ReloadMetrics {
     private static final String PREFIX = "apiserver_authentication_config_controller_automatic_reload";
 
@@ -23,7 +23,7 @@ public final class ReloadMetrics {
     private final GaugeFamily timestamps;
     private final Map<Tags, Long> lastSeconds = new HashMap<>();
 
-    /** @param server what tells this server from others */
+    /** @param server the identity of this API server */
     public ReloadMetrics(MeterRegistry registry, InstantSource clock, String server) {
         this.registry = registry;
         this.clock = clock;
@@ -36,7 +36,7 @@ public final class ReloadMetrics {
         }
     }
 
-    /** The file has changed, and counts or does not. */
+    /** Records a successful or failed reload. */
     public synchronized void read(boolean success) {
         String status = success ? "success" : "failure";
         registry.counter(PREFIX + "s_total", tags(status)).increment();

@@ -19,7 +19,10 @@ import io.myriad.cel.ExpressionScope;
 final class MatchValidation {
     private static final int CONDITIONS_LIMIT = 64;
     private static final String RESERVED_SUFFIX = ".static.k8s.io";
-    /** Nobody is asked about these: what rejected them would block all who need them, itself included. */
+    /**
+     * Review resources are excluded from admission: rejecting them would block authentication and authorization, even
+     * for the webhook itself.
+     */
     private static final Set<String> REVIEWS = Set.of("selfsubjectreviews.authentication.k8s.io",
             "tokenreviews.authentication.k8s.io", "localsubjectaccessreviews.authorization.k8s.io",
             "selfsubjectaccessreviews.authorization.k8s.io", "selfsubjectrulesreviews.authorization.k8s.io",
@@ -27,7 +30,7 @@ final class MatchValidation {
 
     private MatchValidation() {}
 
-    /** Some names are for configurations that API servers read from files. */
+    /** Rejects names with the suffix that is reserved for static manifests. */
     static void name(Check configuration) {
         Check name = configuration.at("metadata").at("name");
         if (name.text().endsWith(RESERVED_SUFFIX)) {
@@ -71,7 +74,9 @@ final class MatchValidation {
         rule.at("scope").oneOfWhenPresent("*", "Cluster", "Namespaced");
     }
 
-    /** {@code *} is for all resources but not for their subresources, which may be named beside it. */
+    /**
+     * Validates the wildcards in a rule's resources. {@code *} excludes subresources, so they may be listed with it.
+     */
     private static void resources(Check resources) {
         Set<String> before = new HashSet<>();
         boolean[] wholeIsNamed = {false};

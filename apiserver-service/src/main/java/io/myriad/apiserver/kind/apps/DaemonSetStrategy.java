@@ -21,7 +21,9 @@ import io.myriad.apiserver.kind.validation.Check;
 
 /** Daemon sets. */
 public final class DaemonSetStrategy implements Strategy {
-    /** Where upstream counts the changes of the template, which the oldest API version had a field for. */
+    /**
+     * The annotation that counts template changes; it was {@code spec.templateGeneration} in the oldest API version.
+     */
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?\\d{1,18}");
 
@@ -36,7 +38,7 @@ public final class DaemonSetStrategy implements Strategy {
             Defaults.number(rolling, "maxUnavailable", 1);
         }
         if (strategy.path("rollingUpdate") instanceof ObjectNode rolling) {
-            // Upstream keeps plain numbers: what another strategy does not set is zero.
+            // These are non-pointer fields upstream, so they are zero if the update strategy does not set them.
             Defaults.number(rolling, "maxUnavailable", 0);
             Defaults.number(rolling, "maxSurge", 0);
         }
@@ -50,7 +52,7 @@ public final class DaemonSetStrategy implements Strategy {
         return object.path("metadata").path("annotations").path(TEMPLATE_GENERATION).stringValue("1");
     }
 
-    /** The number in a text; 1 for one that is none or not positive. */
+    /** Parses a template generation; 1 if it is malformed or not positive. */
     private static long generation(String text) {
         return WHOLE_NUMBER.matcher(text).matches() ? Math.max(1, Long.parseLong(text)) : 1;
     }

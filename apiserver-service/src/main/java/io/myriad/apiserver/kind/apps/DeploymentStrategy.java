@@ -49,7 +49,7 @@ public final class DeploymentStrategy implements Strategy {
         switch (target) {
             case MAIN -> {
                 Defaults.keep(deployment, old, "status");
-                // Rollout history lives in annotations, so that they count as wishes too.
+                // Annotation changes also increment the generation, because they are copied to the ReplicaSets.
                 JsonNode before = old.path("metadata");
                 if (deployment.path("metadata") instanceof ObjectNode metadata
                         && !metadata.path("annotations").equals(before.path("annotations"))) {

@@ -38,7 +38,7 @@ public final class StatefulSetStrategy implements Strategy {
         ObjectNode strategy = Defaults.object(spec, "updateStrategy");
         if (strategy.path("type").stringValue("").isEmpty()) {
             strategy.put("type", "RollingUpdate");
-            // A strategy without a type means a rolling update of everything.
+            // Without a type, default to a rolling update with partition 0.
             Defaults.object(strategy, "rollingUpdate");
         }
         if (strategy.path("type").stringValue("").equals("RollingUpdate")
@@ -81,7 +81,7 @@ public final class StatefulSetStrategy implements Strategy {
         List<FieldError> errors = new ArrayList<>();
         Check spec = Check.of(object, errors).at("spec");
         spec(spec);
-        // What may not change is not looked at again.
+        // Immutable fields are validated only on create.
         spec.at("serviceName").named(Names::dns1123Label);
         spec.at("volumeClaimTemplates").items(claim -> ClaimValidation.spec(claim.at("spec")));
         return errors;
@@ -119,7 +119,7 @@ public final class StatefulSetStrategy implements Strategy {
         PodTemplateValidation.selectorAndTemplate(spec, false, true);
         Set<String> claimed = new HashSet<>();
         spec.at("volumeClaimTemplates").items(claim -> {
-            // Upstream looks at the volumes that the claims will be.
+            // Upstream validates the volumes generated from the claim templates.
             Check volume = spec.at("template").at("spec").at("volumes").item(0).on(claim.at("metadata").value());
             volume.at("name").required().named(Names::dns1123Label);
             volume.at("persistentVolumeClaim").at("claimName").on(volume.at("name").value()).required();
@@ -161,7 +161,7 @@ public final class StatefulSetStrategy implements Strategy {
         }
         JsonNode claims = object.path("spec").path("volumeClaimTemplates");
         for (int i = 0; i < claims.size(); i++) {
-            // Upstream names the spec by its Go name, and in new objects not at all.
+            // Upstream's path has the Go name "Spec" on an update, and omits it on a create.
             texts.addAll(VolumeWarnings.fractions(
                     "spec.volumeClaimTemplates[" + i + "]" + (old == null ? "" : ".Spec") + ".resources",
                     claims.path(i).path("spec").path("resources"), "storage"));

@@ -5,8 +5,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The annotations in which {@code autoscaling/v1} carries what it has no fields for. They belong to that version: in any
- * other they are dropped when an object is written.
+ * The round-trip annotations in which {@code autoscaling/v1} carries the fields that it lacks. They are dropped when an
+ * object is written in any other version.
  */
 public final class AutoscalerAnnotations {
     private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
@@ -19,7 +19,7 @@ public final class AutoscalerAnnotations {
 
     private AutoscalerAnnotations() {}
 
-    /** Takes all of them out of an object. */
+    /** Removes all round-trip annotations from an object. */
     public static void drop(ObjectNode object) {
         if (object.path("metadata") instanceof ObjectNode metadata
                 && metadata.get("annotations") instanceof ObjectNode annotations) {

@@ -20,7 +20,7 @@ import io.myriad.apiserver.kind.validation.ResourceValidation;
 public final class AutoscalerStrategy {
     private static final long STABILIZATION_LIMIT_SECONDS = 3600;
     private static final long PERIOD_LIMIT_SECONDS = 1800;
-    /** Types of metrics, and where each keeps its source, in the order in which upstream looks at them. */
+    /** The metric types with the field of their source, in the order in which upstream validates them. */
     private static final List<Map.Entry<String, String>> SOURCES = List.of(Map.entry("Object", "object"),
             Map.entry("External", "external"), Map.entry("Pods", "pods"), Map.entry("Resource", "resource"),
             Map.entry("ContainerResource", "containerResource"));

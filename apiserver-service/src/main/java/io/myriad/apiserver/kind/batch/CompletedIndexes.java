@@ -11,7 +11,7 @@ final class CompletedIndexes {
 
     private CompletedIndexes() {}
 
-    /** How many indexes a text names, or -1 when it is malformed. */
+    /** Returns the number of indexes in the string, or -1 if it is malformed. */
     static long count(String text, long completions) {
         List<Interval> intervals = parse(text, completions);
         return intervals == null
@@ -19,7 +19,7 @@ final class CompletedIndexes {
                 : intervals.stream().mapToLong(interval -> interval.last - interval.first + 1).sum();
     }
 
-    /** Whether two texts name an index in common; malformed ones do not. */
+    /** Whether two index strings have an index in common; false if either is malformed. */
     static boolean overlap(String one, String other, long completions) {
         List<Interval> left = parse(one, completions);
         List<Interval> right = parse(other, completions);

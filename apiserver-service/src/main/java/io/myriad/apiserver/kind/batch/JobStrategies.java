@@ -76,7 +76,7 @@ public final class JobStrategies {
         }
     }
 
-    /** Jobs find their pods by their own uid, unless told otherwise. */
+    /** Generates the selector and template labels of a Job from its UID, unless {@code manualSelector} is set. */
     private static void generateSelector(ObjectNode job) {
         ObjectNode spec = Defaults.object(job, "spec");
         if (spec.path("manualSelector").booleanValue(false)) {
@@ -99,8 +99,8 @@ public final class JobStrategies {
     }
 
     /**
-     * Upstream labels a workload like its pods when it has no labels of its own. Both share them, so that the workload also gets
-     * those that are added for its selector.
+     * Defaults a workload's labels to those of its pod template. As upstream, both share one map, so the workload also
+     * gets the labels generated for its selector.
      */
     private static void selector(Check spec) {
         Check selector = spec.at("selector");
@@ -111,7 +111,7 @@ public final class JobStrategies {
         PodTemplateValidation.matches(selector, spec.at("template").at("metadata").at("labels"));
     }
 
-    /** Clients may send the labels that the server sets, but only with the right values. */
+    /** Validates the generated selector: clients may send the generated labels, but only with the correct values. */
     private static void generatedSelector(Check check) {
         Check spec = check.at("spec");
         if (spec.at("manualSelector").isTrue() || !spec.at("selector").present()) {

@@ -27,7 +27,7 @@ final class JobValidation {
 
     private JobValidation() {}
 
-    /** A job's spec, of a job or of a cron job's template; selectors are looked at elsewhere. */
+    /** Validates the spec of a Job or job template, except for its selector. */
     static void spec(Check spec) {
         for (String field : new String[]{"parallelism", "completions", "activeDeadlineSeconds", "backoffLimit",
                 "ttlSecondsAfterFinished", "backoffLimitPerIndex", "maxFailedIndexes"}) {
@@ -168,7 +168,7 @@ final class JobValidation {
         }
     }
 
-    /** An indexed job's pods have the job's name and their index as host names. */
+    /** Requires that the name of an indexed Job, with the highest index appended, is a valid pod host name. */
     static void name(Check check) {
         Check spec = check.at("spec");
         long completions = spec.at("completions").number();
@@ -179,7 +179,7 @@ final class JobValidation {
         }
     }
 
-    /** What may change: little, but most of the template while the job is suspended and has no pods. */
+    /** Validates the immutable fields. Parts of the template are mutable while the Job is suspended and has no pods. */
     static void changes(Check check, ObjectNode old) {
         Check spec = check.at("spec");
         JsonNode before = old.path("spec");
@@ -197,7 +197,7 @@ final class JobValidation {
         spec.at("successPolicy").fresh().unchanged("*SuccessPolicy", before.path("successPolicy"));
         Check manager = spec.at("managedBy");
         if (manager.present() && manager.empty() && !before.hasNonNull("managedBy")) {
-            manager.invalid("field is immutable"); // an empty name is a value too
+            manager.invalid("field is immutable"); // an empty managedBy differs from an absent one
         }
         Check template = spec.at("template");
         if (!isWaiting(old)) {
@@ -209,7 +209,7 @@ final class JobValidation {
         for (ObjectNode either : List.of(now, then)) {
             withoutScheduling(either);
         }
-        // Upstream names the spec of the template as one word.
+        // Upstream's error path has "template.spec" as a single element.
         spec.at("template.spec").on(now.path("spec")).unchanged("PodSpec", then.path("spec"));
     }
 

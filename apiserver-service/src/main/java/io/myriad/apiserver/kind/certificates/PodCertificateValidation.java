@@ -29,7 +29,7 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.PemBlock;
 import io.myriad.certificates.CertificateRequest;
 
-/** The keys and certificates in a PodCertificateRequest: the kubelet has the key, and the signer has issued for it. */
+/** Validates a PodCertificateRequest's proof of possession, and that the issued certificate matches its key. */
 final class PodCertificateValidation {
     private static final String STUB = "stubPKCS10Request";
     private static final String KEY = "pkixPublicKey";
@@ -40,12 +40,12 @@ final class PodCertificateValidation {
     private static final List<String> DECISIONS = List.of("Issued", "Denied", "Failed");
     private static final Duration MIN_LIFETIME = Duration.ofHours(1);
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
-    /** A refresh begins at least this long after the start of a certificate's validity, and before its end. */
+    /** The minimum distance of {@code beginRefreshAt} from both ends of the certificate's validity period. */
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
 
     private PodCertificateValidation() {}
 
-    /** The key is proved either by a stub of a request that it signed, or by a signature over the pod's UID. */
+    /** Verifies possession of the key: by a signed stub PKCS #10 request, or by a signature over the pod's UID. */
     static void proof(Check spec) {
         boolean stub = !spec.at(STUB).empty();
         boolean key = !spec.at(KEY).empty();
@@ -139,7 +139,9 @@ final class PodCertificateValidation {
         }
     }
 
-    /** A status changes once, to a decision. Only an issued request has more than conditions. */
+    /**
+     * Validates a status update. The outcome is set once, and only an issued request has fields other than conditions.
+     */
     static void status(Check request, JsonNode old, Instant now) {
         Check status = request.at("status");
         String decision = "";

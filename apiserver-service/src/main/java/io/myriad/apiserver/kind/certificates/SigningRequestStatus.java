@@ -19,8 +19,8 @@ import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
 
 /**
- * The status of certificate signing requests: a decision, which the subresource {@code approval} takes, and the
- * certificate, which the signer writes to {@code status}.
+ * Prepares and validates the status of CertificateSigningRequests: the approval conditions, written through the
+ * {@code approval} subresource, and the certificate, which the signer writes through {@code status}.
  */
 public final class SigningRequestStatus {
     private static final List<String> DECISIONS = List.of("Approved", "Denied");
@@ -28,7 +28,7 @@ public final class SigningRequestStatus {
 
     private SigningRequestStatus() {}
 
-    /** Takes everything from the old request but the conditions. */
+    /** Restores everything except the conditions from the old request. */
     public static void prepareApproval(ObjectNode request, ObjectNode old, Instant now) {
         JsonNode conditions = request.path("status").path("conditions");
         Defaults.keep(request, old, "spec");
@@ -38,7 +38,7 @@ public final class SigningRequestStatus {
         stamp(request, old, now);
     }
 
-    /** Keeps the decisions as they were; one more or less is left to the validation. */
+    /** Restores the Approved and Denied conditions. Adding or removing one is left for validation to reject. */
     static void prepare(ObjectNode request, ObjectNode old, Instant now) {
         if (request.path("status").path("conditions") instanceof ArrayNode conditions) {
             for (String type : DECISIONS) {
@@ -85,7 +85,7 @@ public final class SigningRequestStatus {
         return now;
     }
 
-    /** @param approval whether the write may decide */
+    /** @param approval whether this is an update of the {@code approval} subresource */
     public static List<FieldError> validate(ObjectNode request, ObjectNode old, boolean approval) {
         List<FieldError> errors = new ArrayList<>();
         Check status = Check.of(request, errors).at("status");
@@ -122,7 +122,7 @@ public final class SigningRequestStatus {
         return JsonNodeFactory.instance.arrayNode().addAll(elements);
     }
 
-    /** @param before the types of the old conditions: what was wrong with them may stay so */
+    /** @param before the types of the old conditions, whose existing errors are tolerated */
     private static void conditions(Check conditions, List<String> before) {
         conditions.items(condition -> {
             Check type = condition.at("type");

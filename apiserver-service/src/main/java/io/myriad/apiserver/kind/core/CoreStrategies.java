@@ -44,7 +44,7 @@ public final class CoreStrategies {
 
     public static Strategy configMap() {
         return DeclaredStrategy.plain().rules(check -> {
-            // Upstream names no field of config maps, and shows that as brackets.
+            // For ConfigMaps, upstream reports the size error with an empty path, which prints as "[]".
             data(check, "[]", "data", "binaryData");
             for (String key : check.at("binaryData").value().propertyNames()) {
                 if (check.at("data").value().has(key)) {
@@ -92,7 +92,7 @@ public final class CoreStrategies {
                 : List.of()).selectable(Map.of("type", List.of("type")));
     }
 
-    /** Credentials for registries are a JSON object. Those that are stored already are not checked again. */
+    /** Requires that the data of a Docker config Secret is a JSON object. Unchanged data is not validated again. */
     private static void registryCredentials(Check secret, JsonNode old) {
         String type = secret.at("type").text();
         if (!type.equals("kubernetes.io/dockerconfigjson") && !type.equals("kubernetes.io/dockercfg")) {
@@ -110,7 +110,7 @@ public final class CoreStrategies {
         }
     }
 
-    /** @param fields the last one has values in base64, which count as the bytes that they stand for */
+    /** @param fields the data fields; the last one has base64 values, whose decoded size counts */
     private static void data(Check check, String blamed, String... fields) {
         long[] size = {0};
         for (String field : fields) {
@@ -284,7 +284,7 @@ public final class CoreStrategies {
                 .onUpdate((account, old) -> namesOnly(account));
     }
 
-    /** Accounts refer to secrets of their namespace, by name alone. */
+    /** Clears everything but the name from a service account's secret references. */
     private static void namesOnly(ObjectNode account) {
         for (JsonNode secret : account.path("secrets")) {
             ((ObjectNode) secret).retain("name");

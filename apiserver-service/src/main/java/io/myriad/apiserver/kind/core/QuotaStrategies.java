@@ -68,7 +68,7 @@ public final class QuotaStrategies {
         });
     }
 
-    /** Scopes that there are, that fit the resources, and that do not exclude each other. */
+    /** Validates that scopes are known, apply to the quota's resources, and do not conflict. */
     private static void scopes(Check spec, Check unknown, Check blamed, Set<String> scopes) {
         for (String scope : scopes) {
             if (!QuotaResources.SCOPES.contains(scope)) {
@@ -86,7 +86,7 @@ public final class QuotaStrategies {
     }
 
     private static void selector(Check spec) {
-        // Upstream names the fields of expressions without their index.
+        // Upstream's error paths for match expressions have no list index.
         Check expressions = spec.at("scopeSelector").at("matchExpressions");
         Set<String> scopes = new HashSet<>();
         expressions.items(expression -> {
@@ -139,7 +139,7 @@ public final class QuotaStrategies {
         });
     }
 
-    /** Defaults of a container limit follow from each other: max gives default, default or min gives the request. */
+    /** Defaults a container limit: {@code default} from max, then {@code defaultRequest} from default or min. */
     private static void containerLimits(ObjectNode limit) {
         limit.path("max").forEachEntry((name, value) -> setIfAbsent(limit, "default", name, value));
         limit.path("default").forEachEntry((name, value) -> setIfAbsent(limit, "defaultRequest", name, value));

@@ -69,7 +69,7 @@ public final class VolumeStrategies {
         return texts;
     }
 
-    /** The older field holds claims and snapshots alone, and says the same as the newer one. */
+    /** Synchronizes {@code dataSource}, which only supports claims and snapshots, with {@code dataSourceRef}. */
     private static void dataSources(ObjectNode spec, @Nullable JsonNode before) {
         JsonNode reference = spec.path("dataSourceRef");
         if (!reference.path("namespace").stringValue("").isEmpty()
@@ -113,7 +113,7 @@ public final class VolumeStrategies {
         }
         boolean bound = old.path("status").path("phase").stringValue("").equals("Bound");
         if (bound) {
-            // A bound claim may ask for more, and for another class of volumes.
+            // A bound claim may change its storage request and its VolumeAttributesClass.
             keepStorage(now, then);
             Defaults.keep(now, then, "volumeAttributesClassName");
         }
@@ -279,7 +279,7 @@ public final class VolumeStrategies {
         source(spec, "");
     }
 
-    /** What volumes and those written into an attachment have in common. */
+    /** Validates the fields that PersistentVolumes and inline volume specs have in common. */
     static void source(Check spec, String name) {
         ClaimValidation.accessModes(spec.at("accessModes"));
         String source = VolumeSourceValidation.only(spec, VolumeSourceValidation.PERSISTENT);
@@ -358,7 +358,7 @@ public final class VolumeStrategies {
         return texts;
     }
 
-    /** A warning when an object has an annotation that a field has replaced. */
+    /** Returns a warning if the object has a deprecated annotation. */
     static List<String> deprecated(JsonNode object, String annotation, String text) {
         return object.path("metadata").path("annotations").has(annotation)
                 ? List.of("metadata.annotations[" + annotation + "]: " + text)

@@ -64,7 +64,7 @@ public final class EndpointSliceStrategy {
             if (moved) {
                 dropTopology(slice, old);
             }
-            // Labels say which service the endpoints are for, so that they count as well.
+            // Label changes also increment the generation, because a label ties the slice to its Service.
             if (slice.path("metadata") instanceof ObjectNode metadata && (moved
                     || !TreeComparison.same(metadata.path("labels"), old.path("metadata").path("labels")))) {
                 metadata.put("generation", old.path("metadata").path("generation").longValue(0) + 1);
@@ -74,7 +74,7 @@ public final class EndpointSliceStrategy {
                 : List.of());
     }
 
-    /** A field of an older version is not written any more; the node that it names goes where it is named now. */
+    /** Drops {@code deprecatedTopology}, moving its host name to {@code nodeName}. */
     private static void dropTopology(JsonNode slice, JsonNode old) {
         Set<String> nodes = new HashSet<>();
         for (JsonNode endpoint : old.path("endpoints")) {

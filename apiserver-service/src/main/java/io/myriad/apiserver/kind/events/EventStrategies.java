@@ -17,7 +17,7 @@ import io.myriad.apiserver.storage.ProtobufIndexer;
 public final class EventStrategies {
     private static final int TEXT_LIMIT = 128;
     private static final int NOTE_LIMIT = 1024;
-    /** What never changes after an event was made with its newer names, and how the core group calls it. */
+    /** The immutable fields of an {@code events.k8s.io} Event, mapped to their names in the core group. */
     private static final Map<String, String> IMMUTABLE = Map.ofEntries(Map.entry("regarding", "involvedObject"),
             Map.entry("reason", "reason"), Map.entry("note", "message"), Map.entry("deprecatedSource", "source"),
             Map.entry("deprecatedFirstTimestamp", "firstTimestamp"),

@@ -118,7 +118,7 @@ public final class FlowControlStrategies {
         }
     }
 
-    /** Whether the list has a star, beside which nothing else may stand. */
+    /** Whether the list contains {@code *}. Reports an error if it then has other entries too. */
     private static boolean starAlone(Check list) {
         boolean star = list.value().valueStream().anyMatch(one -> one.stringValue("").equals("*"));
         if (star && list.size() > 1) {
@@ -127,7 +127,7 @@ public final class FlowControlStrategies {
         return star;
     }
 
-    /** What is wrong with a path, in which a star may stand for what follows a slash. */
+    /** Validates a non-resource URL, which may end with {@code /*}. */
     private static List<String> path(String path) {
         if (!path.startsWith("/")) {
             return List.of("must start with slash");
@@ -209,7 +209,10 @@ public final class FlowControlStrategies {
         level.at("lendablePercent").range(0, 100);
     }
 
-    /** Whether there are the settings of a type, which needs them; they are forbidden with another one. */
+    /**
+     * Whether the settings for a priority level type are present. They are required for that type and forbidden
+     * otherwise.
+     */
     private static boolean settings(Check settings, Check type, String name) {
         if (settings.present() && !type.is(name)) {
             settings.forbidden("may only be set when the type is " + name);

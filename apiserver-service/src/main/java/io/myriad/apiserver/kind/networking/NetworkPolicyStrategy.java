@@ -72,7 +72,7 @@ public final class NetworkPolicyStrategy {
         spec.at("egress").items(rule -> rule.at("to").items(peer -> consumer.accept(peer.at("ipBlock"))));
     }
 
-    /** Ranges that are no subnets were valid once, and stay so where they are. */
+    /** Rejects CIDRs with host bits set, unless the old object already had them (ratcheting). */
     private static void subnets(Check policy, Set<String> before) {
         blocks(policy, block -> {
             subnet(block.at("cidr"), before);

@@ -110,7 +110,7 @@ final class CapacityPolicyValidation {
         return quantity != null && !ResourceValidation.isWhole(quantity);
     }
 
-    /** Whether all amounts are numbers that upstream can count with: whole thousandths, or not too large. */
+    /** Whether all quantities fit upstream's integer arithmetic: whole milli-units, or small enough. */
     private static boolean representable(Check range, Check byDefault, boolean thousandths) {
         boolean all = true;
         for (Check place : List.of(byDefault, range.at("min"), range.at("max"), range.at("step"))) {

@@ -29,7 +29,7 @@ final class DeviceAllocationValidation {
 
     private DeviceAllocationValidation() {}
 
-    /** Forgets how devices are that the claim does not have any more. */
+    /** Removes the {@code status.devices} entries of devices that are no longer allocated. */
     static void dropReleased(ObjectNode claim, JsonNode old) {
         if (!(claim.path("status") instanceof ObjectNode status)
                 || !(status.path("devices") instanceof ArrayNode all)) {
@@ -103,7 +103,7 @@ final class DeviceAllocationValidation {
         network.at("ips").unique("", address -> address.stringValue(""));
     }
 
-    /** Where a device is. */
+    /** Validates a device's identity: driver, pool and device name. */
     private static void place(Check device) {
         DeviceValidation.driver(device.at("driver"));
         DeviceValidation.pool(device.at("pool"));

@@ -18,7 +18,7 @@ final class DeviceClaimValidation {
     private static final int LIMIT = 32;
     private static final int ALTERNATIVES_LIMIT = 8;
 
-    /** The requests of a claim, each with the names of its alternatives. */
+    /** The request names of a claim, each with the names of its subrequests. */
     record Requests(Map<String, Set<String>> names) {
         static Requests of(JsonNode spec) {
             Map<String, Set<String>> names = new HashMap<>();
@@ -35,7 +35,7 @@ final class DeviceClaimValidation {
             return alternatives != null && (parts.length == 1 || alternatives.contains(parts[1]));
         }
 
-        /** The name of a request, or of one and its alternative: {@code gpu/large}. */
+        /** Validates a reference to a request or subrequest, such as {@code gpu/large}. */
         void reference(Check reference) {
             String[] parts = reference.text().split("/", -1);
             boolean known = parts.length <= 2 && has(parts);

@@ -53,7 +53,7 @@ public final class DeviceStrategies {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().generation().conditionalUpdates()
                 .defaults(rule -> taintDefaults(rule.path("spec").path("taint"), clock)).onUpdate((rule, old) -> {
                     JsonNode before = old.path("spec").path("taint");
-                    // The time is that of the effect, unless the client says otherwise.
+                    // Reset timeAdded when the effect changes, unless the client also changed it.
                     if (rule.path("spec").path("taint") instanceof ObjectNode taint
                             && !taint.path("effect").equals(before.path("effect"))
                             && taint.path("timeAdded").equals(before.path("timeAdded"))) {
@@ -93,7 +93,7 @@ public final class DeviceStrategies {
         return DeclaredStrategy.plain().defaults(template -> claimDefaults(template.path("spec").path("spec")))
                 .drops(template -> dropClaimFeatures(template.path("spec").path("spec")))
                 .createRules(DeviceStrategies::templateRules).updateRules((check, old) -> {
-                    // A stored spec stays valid, even if its selectors exceed limits that are newer.
+                    // Ratcheting: an unchanged spec stays valid, even if its selectors exceed newer limits.
                     if (!check.at("spec").unchanged(old.path("spec")).passed()) {
                         templateRules(check);
                     }

@@ -48,7 +48,7 @@ final class DeviceValidation {
         name.plain().matches(Names::dns1123Label);
     }
 
-    /** An identifier behind the domain of who defines it, which may be missing. */
+    /** Validates a qualified name: an identifier with an optional domain prefix. */
     static void qualifiedName(Check place, String name) {
         String[] parts = name.split("/", -1);
         if (parts.length > 2) {
@@ -118,7 +118,7 @@ final class DeviceValidation {
         }
     }
 
-    /** @param changed whether the effect is another one than before; it is not looked at again */
+    /** @param changed whether the effect is new or changed; an unchanged effect is not validated again */
     static void taint(Check taint, boolean changed) {
         taint.at("key").plain().matches(Names::qualifiedName);
         taint.at("value").named(Names::labelValue);
@@ -139,7 +139,9 @@ final class DeviceValidation {
         });
     }
 
-    /** What tolerations have to keep even in a request that is wrong as a whole. */
+    /**
+     * Validates the keys and enum fields of tolerations, which are checked even if the request is otherwise invalid.
+     */
     static void tolerationEnums(Check tolerations) {
         tolerations.items(toleration -> {
             toleration.at("key").named(Names::qualifiedName);
@@ -148,7 +150,7 @@ final class DeviceValidation {
         });
     }
 
-    /** Conditions that a device waits for before its pod is bound, and those that end the wait. */
+    /** Validates a device's {@code bindingConditions} and {@code bindingFailureConditions}. */
     static void bindingConditions(Check device) {
         Check awaited = device.at("bindingConditions");
         Check failures = device.at("bindingFailureConditions");

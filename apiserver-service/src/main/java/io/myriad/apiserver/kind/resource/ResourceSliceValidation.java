@@ -20,20 +20,20 @@ final class ResourceSliceValidation {
     private static final int COUNTERS_LIMIT = 32;
     private static final int CONSUMED_SETS_LIMIT = 2;
     private static final int ATTRIBUTES_LIMIT = 32;
-    /** How much of the name of an attribute or capacity errors show: as long as valid ones are. */
+    /** The length to which errors truncate attribute and capacity names: the maximum valid length. */
     private static final int NAME_SHOWN = 63 + 1 + 32;
     private static final int VALUE_LIMIT = 64;
     private static final int TAINTS_LIMIT = 16;
     private static final String NUMBER = "(0|[1-9]\\d*)";
     private static final String BEFORE_RELEASE = "(0|[1-9]\\d*|\\d*[a-zA-Z-][0-9a-zA-Z-]*)";
     private static final String BUILD = "[0-9a-zA-Z-]+";
-    /** Versions as semver.org defines them. */
+    /** A semantic version as defined by semver.org. */
     private static final Pattern VERSION = Pattern.compile(NUMBER + "\\." + NUMBER + "\\." + NUMBER + "(-"
             + BEFORE_RELEASE + "(\\." + BEFORE_RELEASE + ")*)?(\\+" + BUILD + "(\\." + BUILD + ")*)?");
 
     private ResourceSliceValidation() {}
 
-    /** @param old the spec before, or a missing node */
+    /** @param old the old spec, or a missing node on a create */
     static void validate(Check spec, JsonNode old) {
         DeviceValidation.driver(spec.at("driver"));
         Check pool = spec.at("pool");
@@ -69,7 +69,7 @@ final class ResourceSliceValidation {
         spec.at("sharedCounters").unique("", set -> set.path("name").stringValue(""));
     }
 
-    /** The places that a slice or a device names. */
+    /** Validates the node selection fields of a slice or device, and returns the names of those that are set. */
     private static List<String> places(Check spec, String noName) {
         List<String> places = new ArrayList<>();
         Check node = spec.at("nodeName");

@@ -79,7 +79,7 @@ public final class StorageStrategies {
                 expression.at("values").required().unique("", value -> value.stringValue(""));
             });
             expressions.unique("key", expression -> expression.path("key").stringValue(""));
-            // To upstream, one that selects nothing is always there already.
+            // Upstream reports a term without expressions as a duplicate.
             if (expressions.empty() || !terms.add(expressions.value())) {
                 expressions.fresh().add(FieldError.duplicate(expressions.path(), ""));
             }
@@ -207,7 +207,7 @@ public final class StorageStrategies {
         });
     }
 
-    /** How many volumes a driver attaches may change, and nothing else of it. */
+    /** Whether two CSINode driver entries are equal except for {@code allocatable}, the only mutable field. */
     private static boolean sameDriver(JsonNode one, JsonNode other) {
         ObjectNode first = one.deepCopy().asObject();
         ObjectNode second = other.deepCopy().asObject();

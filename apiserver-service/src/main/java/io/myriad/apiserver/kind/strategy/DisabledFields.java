@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Removes the fields of pods that belong to features that are off. */
 public final class DisabledFields {
     private static final String[] CONTAINER_LISTS = {"initContainers", "containers", "ephemeralContainers"};
-    /** Containers were once listed there. */
+    /** The obsolete annotations for init containers. */
     private static final String[] CONTAINER_ANNOTATIONS = {"pod.beta.kubernetes.io/init-containers",
             "pod.alpha.kubernetes.io/init-containers", "pod.beta.kubernetes.io/init-container-statuses",
             "pod.alpha.kubernetes.io/init-container-statuses"};

@@ -31,14 +31,16 @@ public interface Strategy {
     default void applyDefaults(ObjectNode object) {}
 
     /**
-     * Whether {@link #applyDefaults} takes nothing from {@code spec} to set fields outside of it, and lists in a valid spec
-     * have no elements without keys. Patches of the status then leave the stored spec alone.
+     * Whether status patches can skip defaulting and diffing the spec. This requires that {@link #applyDefaults} sets
+     * no field outside of {@code spec} from it, and that every element of a keyed list in a valid spec has its key.
      */
     default boolean statusStandsAlone() {
         return false;
     }
 
-    /** Removes the fields of features that are off. Their managers are already recorded, as upstream records them. */
+    /**
+     * Drops the fields of disabled feature gates. As upstream, they have already been recorded in the managed fields.
+     */
     default void dropDisabledFields(ObjectNode object) {}
 
     /** Clears fields that cannot be set on create, usually {@code status}. */
@@ -105,8 +107,9 @@ public interface Strategy {
     }
 
     /**
-     * The path of a {@code MicroTime} that holders of an object renew every few seconds, or empty. No rule, default or hook
-     * of the kind may depend on it: updates that change nothing else are stored without being validated again.
+     * Returns the path of a {@code MicroTime} that is renewed every few seconds, as in a Lease, or empty. No
+     * validation, default or hook of the kind may depend on it: updates that change nothing else are stored without
+     * being validated again.
      */
     default List<String> renewedTime() {
         return List.of();

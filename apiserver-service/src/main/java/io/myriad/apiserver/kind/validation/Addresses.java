@@ -30,7 +30,7 @@ public final class Addresses {
             return difference.shiftRight(bits - prefixLength).signum() == 0;
         }
 
-        /** Whether nothing is set beyond the prefix: a subnet, not an interface's address in one. */
+        /** Whether all bits after the prefix are zero, so that this is a subnet rather than an interface address. */
         boolean isSubnet() {
             int bits = base.getAddress().length * 8;
             BigInteger host = BigInteger.ONE.shiftLeft(bits - prefixLength).subtract(BigInteger.ONE);

@@ -40,13 +40,13 @@ public final class Certificates {
                 : List.of("tls: failed to find any PEM data in key input");
     }
 
-    /** Whether the PEM text in base64 has a certificate that can be read, whatever else is there. */
+    /** Whether base64-encoded PEM data contains at least one parsable certificate. */
     static boolean hasSome(String encoded) {
         return PemBlock.all(decoded(encoded)).stream()
                 .anyMatch(block -> block.type().equals(CERTIFICATE) && !block.headers() && block.certificate() != null);
     }
 
-    /** How many certificates there are in PEM text; 0 when one of them is none. */
+    /** Returns the number of certificates in PEM data; 0 if any of them is invalid. */
     private static int count(String pem) {
         List<PemBlock> certificates = PemBlock.all(pem).stream().filter(block -> block.type().equals(CERTIFICATE))
                 .toList();
@@ -119,7 +119,7 @@ public final class Certificates {
         try {
             CertificateRequest request = CertificateRequest.parse(blocks.getFirst().content());
             request.verify();
-            // Admission and signers read the text with other PEM parsers, and must find the request that is checked.
+            // Admission and signers use other PEM parsers, which must find the same request that is validated here.
             return request.isSame(CertificateRequest.parse(pem)) ? null : "must have a single certificate request";
         } catch (GeneralSecurityException invalid) {
             return invalid.getMessage();

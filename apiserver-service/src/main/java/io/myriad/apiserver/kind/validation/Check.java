@@ -25,9 +25,9 @@ import io.myriad.api.value.Quantity;
  */
 public final class Check {
     private final List<FieldError> errors;
-    /** The value that this one is in; null for the object. */
+    /** The enclosing value; null for the root object. */
     private final @Nullable Check parent;
-    /** The name of a field, or else a key or an index, which paths have in brackets. */
+    /** The last path element: a field name, or a map key or list index, which paths show in brackets. */
     private final Object step;
     private final boolean bracketed;
     private final JsonNode value;
@@ -51,7 +51,7 @@ public final class Check {
         return new Check(errors, this, field, false, value.path(field));
     }
 
-    /** The value below several fields. */
+    /** Returns a check of a nested field. */
     Check at(String first, String second) {
         return at(first).at(second);
     }
@@ -277,7 +277,7 @@ public final class Check {
         return !(emptyValue(value) && emptyValue(old)) && !old.equals(value);
     }
 
-    /** Nothing, or what is left out when an object is written; an empty object is a value. */
+    /** Whether a value is absent or would be omitted on serialization. An empty object counts as present. */
     private static boolean emptyValue(JsonNode value) {
         return value.isMissingNode() || value.isNull() || value.isArray() && value.isEmpty()
                 || value.isString() && value.stringValue().isEmpty();

@@ -9,7 +9,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Url;
 
-/** Validates where webhooks are: the {@code clientConfig} of those for admission and for conversion. */
+/** Validates the {@code clientConfig} of admission and conversion webhooks. */
 public final class ClientConfigValidation {
     private static final String FORM = "; desired format: https://host[/path]";
 
@@ -26,7 +26,7 @@ public final class ClientConfigValidation {
                 : service(at + ".service", client.path("service"));
     }
 
-    /** Whether there are certificates in a {@code caBundle}, or nothing at all. */
+    /** Whether the {@code caBundle} is empty or contains a certificate. */
     public static boolean isBundle(JsonNode client) {
         String bundle = client.path("caBundle").asString("");
         return bundle.isEmpty() || Certificates.hasSome(bundle);

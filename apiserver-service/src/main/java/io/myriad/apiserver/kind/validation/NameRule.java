@@ -4,7 +4,7 @@ package io.myriad.apiserver.kind.validation;
 public enum NameRule {
     /** RFC 1123 subdomain, up to 253 characters. */
     SUBDOMAIN,
-    /** The same, where the beginning of a name that is generated can be any path segment. */
+    /** Like {@link #SUBDOMAIN}, but {@code generateName} may be any path segment. */
     FINAL_SUBDOMAIN,
     /** RFC 1123 label, up to 63 characters. */
     LABEL,

@@ -9,9 +9,9 @@ import org.bouncycastle.cert.X509CertificateHolder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of PEM text.
+ * A PEM block.
  *
- * @param headers whether it has any
+ * @param headers whether the block has headers
  */
 @SuppressWarnings("ArrayRecordComponent")
 public // blocks are never compared

@@ -49,7 +49,7 @@ public final class ResourceValidation {
     }
 
     /**
-     * Devices of the pod's claims: a whole claim, or single requests of it.
+     * Validates a container's {@code resources.claims}, each of which refers to a whole claim or one request.
      *
      * @param known the names of the pod's claims
      */

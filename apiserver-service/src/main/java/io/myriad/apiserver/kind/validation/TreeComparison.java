@@ -16,7 +16,7 @@ public final class TreeComparison {
         return nothing(first) || nothing(second) ? nothing(first) && nothing(second) : first.equals(second);
     }
 
-    /** Whether there is no value, or one that is as good as none. */
+    /** Whether a value is absent, null, empty or false. */
     static boolean nothing(JsonNode node) {
         return node.isMissingNode() || node.isNull() || node.isContainer() && node.isEmpty()
                 || node.isString() && node.stringValue().isEmpty() || node.isBoolean() && !node.booleanValue();
@@ -28,7 +28,7 @@ public final class TreeComparison {
         return copy;
     }
 
-    /** Removes fields that hold nothing, at every depth. */
+    /** Removes empty fields recursively. */
     static void prune(JsonNode node) {
         if (node instanceof ObjectNode object) {
             List<String> names = new ArrayList<>(object.propertyNames());

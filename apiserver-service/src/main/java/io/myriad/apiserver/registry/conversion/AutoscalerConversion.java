@@ -16,8 +16,9 @@ import io.myriad.apiserver.kind.autoscaling.AutoscalerAnnotations;
 import io.myriad.apiserver.kind.strategy.Defaults;
 
 /**
- * Autoscalers: stored as {@code autoscaling/v2}, served as {@code autoscaling/v1} too, which knows the average use of CPU
- * alone. What v1 has no field for travels in annotations, so that a client of v1 takes nothing away.
+ * Converts HorizontalPodAutoscalers between the stored {@code autoscaling/v2} and {@code autoscaling/v1}, which only
+ * has fields for average CPU utilization. Everything else round-trips through annotations, so that v1 clients lose no
+ * data.
  */
 final class AutoscalerConversion implements Conversion {
     private static final int CPU_USE_DEFAULT_PERCENT = 80;
@@ -53,7 +54,7 @@ final class AutoscalerConversion implements Conversion {
                         status.set("currentCPUUtilizationPercentage", use);
                     }
                 }
-                // That of CPU too, for its plain value.
+                // Includes the CPU metric, whose raw value has no v1 field.
                 keep(travelling, AutoscalerAnnotations.CURRENT_METRICS, AutoscalerMetrics.valuesToOld(metrics));
             }
             if (status.remove("conditions") instanceof ArrayNode conditions) {
@@ -110,7 +111,7 @@ final class AutoscalerConversion implements Conversion {
         return served;
     }
 
-    /** The average use of CPU that a metric is about, or null. */
+    /** Returns the average CPU utilization of a metric, or null for any other metric. */
     private static @Nullable JsonNode cpuUse(JsonNode metric, String value) {
         boolean cpu = metric.path("type").asString("").equals("Resource")
                 && metric.path("resource").path("name").asString("").equals("cpu");
@@ -129,7 +130,7 @@ final class AutoscalerConversion implements Conversion {
         }
     }
 
-    /** What an annotation holds; null without it, and when it is no JSON. */
+    /** Parses a round-trip annotation. Returns null if it is absent or not valid JSON. */
     private static @Nullable JsonNode travelled(ObjectNode metadata, String name) {
         JsonNode value = metadata.path("annotations").get(name);
         if (value == null) {

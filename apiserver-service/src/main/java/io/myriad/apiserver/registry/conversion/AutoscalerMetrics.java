@@ -10,23 +10,23 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The forms in which {@code autoscaling/v1} writes down in annotations what it has no fields for. They are not those of
- * {@code autoscaling/v2}: metrics have the names of an older version, and what an autoscaler may do at once is written
- * with Go's names of fields. Other programs have stored and read them, so they stay as they are.
+ * Converts metrics and behavior to and from the round-trip annotations of {@code autoscaling/v1}. Their format differs
+ * from {@code autoscaling/v2}: metrics use the field names of an older version, and {@code behavior} uses Go field
+ * names. It must stay compatible with annotations written by kube-apiserver.
  */
 final class AutoscalerMetrics {
-    /** The kinds of metrics, in the order in which they are written. */
+    /** The metric source types, in serialization order. */
     private static final List<String> SOURCES = List.of("object", "pods", "resource", "containerResource", "external");
     private static final List<String> DIRECTIONS = List.of("scaleUp", "scaleDown");
 
     private AutoscalerMetrics() {}
 
-    /** Metrics that are aimed at, in the older form. */
+    /** Converts {@code spec.metrics} to the annotation format. */
     static ArrayNode targetsToOld(JsonNode metrics) {
         return each(metrics, (source, metric) -> toOld(source, metric, "target"));
     }
 
-    /** Metrics as they were last seen, in the older form. */
+    /** Converts {@code status.currentMetrics} to the annotation format. */
     static ArrayNode valuesToOld(JsonNode metrics) {
         return each(metrics, (source, metric) -> toOld(source, metric, "current"));
     }
@@ -139,7 +139,7 @@ final class AutoscalerMetrics {
         };
     }
 
-    /** What an autoscaler may do at once, with the names of Go's fields; those that are absent are null. */
+    /** Converts {@code spec.behavior} to the annotation format: Go field names, and null for absent fields. */
     static ObjectNode behaviorToOld(JsonNode behavior) {
         ObjectNode old = JsonNodeFactory.instance.objectNode();
         for (String direction : DIRECTIONS) {
@@ -158,12 +158,12 @@ final class AutoscalerMetrics {
         return old;
     }
 
-    /** The reverse of {@link #behaviorToOld}; takes the names of {@code autoscaling/v2} too, as Go's decoder does. */
+    /** The reverse of {@link #behaviorToOld}. Also accepts {@code autoscaling/v2} names, as Go's decoder does. */
     static ObjectNode behaviorFromOld(JsonNode old) {
         return (ObjectNode) renamed(old, AutoscalerMetrics::small);
     }
 
-    /** A copy with other names of fields, without what is null. */
+    /** Returns a copy with renamed fields and without null values. */
     private static JsonNode renamed(JsonNode node, UnaryOperator<String> name) {
         if (node instanceof ObjectNode object) {
             ObjectNode copy = JsonNodeFactory.instance.objectNode();

@@ -4,7 +4,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stateful sets: the claims inside are served with their kind, which the stored form has no place for. */
+/**
+ * Sets {@code apiVersion} and {@code kind} on a StatefulSet's {@code volumeClaimTemplates}, which protobuf storage
+ * omits.
+ */
 final class ClaimTemplates implements Conversion {
     @Override
     public ObjectNode toServed(ObjectNode stored) {

@@ -10,19 +10,22 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Converts objects between the stored and a served version of their kind. Pure and thread-safe. */
 public interface Conversion {
-    /** The stored tree in the served version; may change and return its argument. */
+    /** Converts a stored object to the served version. May modify and return its argument. */
     ObjectNode toServed(ObjectNode stored);
 
-    /** The same for an object that was read from the store, of which there is one to each uid and resource version. */
+    /**
+     * Like {@link #toServed}, for an object read from the store, so that the result can be cached by UID and resource
+     * version.
+     */
     default ObjectNode read(ObjectNode stored) {
         return toServed(stored);
     }
 
     /**
-     * The fields that selectors may name in the served version.
+     * Returns the selectable fields of the served version.
      *
-     * @param stored those of the stored version
-     * @return served names to stored ones
+     * @param stored the selectable fields of the storage version
+     * @return a map from served field names to stored ones
      */
     default Map<String, String> selectableFields(Set<String> stored) {
         Map<String, String> same = new HashMap<>();
@@ -31,19 +34,19 @@ public interface Conversion {
     }
 
     /**
-     * The strategy for objects of the served version.
+     * Returns the strategy for the served version.
      *
-     * @param stored the kind's, which is expected to know all versions
+     * @param stored the kind's strategy, which by default handles all versions
      */
     default Strategy strategy(Strategy stored) {
         return stored;
     }
 
-    /** Whether converting waits for something outside this process, so that no event loop may do it. */
+    /** Whether the conversion makes remote calls, so that it must not run on an event loop. */
     default boolean blocks() {
         return false;
     }
 
-    /** The served tree in the stored version; may change and return its argument. */
+    /** Converts a served object to the storage version. May modify and return its argument. */
     ObjectNode toStored(ObjectNode served);
 }

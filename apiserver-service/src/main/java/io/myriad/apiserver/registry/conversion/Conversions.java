@@ -11,12 +11,12 @@ import io.myriad.api.GroupVersionKind;
 
 /** Conversions of built-in kinds whose stored and served versions differ. */
 public final class Conversions {
-    /** Kinds whose versions differ in their name only: the same fields with the same numbers. */
+    /** Kinds whose versions all have the same fields and protobuf field numbers. */
     private static final Set<String> SAME_SHAPE = Set.of("ClusterTrustBundle.certificates.k8s.io",
             "DeviceTaintRule.resource.k8s.io", "StorageVersionMigration.storagemigration.k8s.io",
             "PodCertificateRequest.certificates.k8s.io", "DeviceClass.resource.k8s.io",
             "LeaseCandidate.coordination.k8s.io", "PodGroup.scheduling.k8s.io", "Workload.scheduling.k8s.io");
-    /** Versions that have all their kinds in the form in which they are stored. */
+    /** Group versions in which every kind has the same fields as its storage version. */
     private static final Set<String> SAME_VERSIONS = Set.of("resource.k8s.io/v1beta2",
             "admissionregistration.k8s.io/v1beta1", "admissionregistration.k8s.io/v1alpha1");
 
@@ -58,7 +58,7 @@ public final class Conversions {
                         || SAME_VERSIONS.contains(served.apiVersion()));
     }
 
-    /** Moves a field to another name; nothing when it is absent. */
+    /** Renames a field if it is present. */
     static void rename(ObjectNode object, String from, String to) {
         JsonNode value = object.remove(from);
         if (value != null) {

@@ -11,12 +11,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Custom resource definitions: stored in the form of {@code v1beta1}, as upstream still does, in which what is the same
- * for all versions stands beside them; served as {@code v1}.
+ * Converts CustomResourceDefinitions between the served {@code v1} and {@code v1beta1}, which upstream still uses for
+ * storage. In {@code v1beta1}, fields that are identical in all versions are at the top level of the spec.
  */
 final class DefinitionConversion implements Conversion {
     private static final String COLUMNS = "additionalPrinterColumns";
-    /** Parts that stand beside the versions in the stored form, and what they are called inside a version. */
+    /** The top-level fields of the stored form, each with the name of its per-version counterpart. */
     private static final String[][] SHARED = {{"validation", "schema"}, {"subresources", "subresources"},
             {COLUMNS, COLUMNS}, {"selectableFields", "selectableFields"}};
 

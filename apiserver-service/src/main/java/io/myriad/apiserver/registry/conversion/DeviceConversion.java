@@ -9,8 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /**
- * Claims, their templates and slices of {@code resource.k8s.io/v1beta1}. In it a request for devices has the fields that
- * the stored version puts into {@code exactly}, and those of a device are in {@code basic}. Changes its arguments.
+ * Converts ResourceClaims, ResourceClaimTemplates and ResourceSlices to and from {@code resource.k8s.io/v1beta1}, where
+ * a request's fields are inline instead of in {@code exactly}, and a device's fields are nested in {@code basic}.
+ * Modifies its arguments.
  */
 final class DeviceConversion implements Conversion {
     private static final String EXACTLY = "exactly";
@@ -66,13 +67,13 @@ final class DeviceConversion implements Conversion {
         return new StoredVersionStrategy(stored, this);
     }
 
-    /** Those of a claim, or of the claim in a template. */
+    /** Returns the device requests of a claim or claim template. */
     private static JsonNode requests(JsonNode spec) {
         JsonNode claim = spec.has("spec") ? spec.path("spec") : spec;
         return claim.path("devices").path("requests");
     }
 
-    /** Those of a slice; a claim has an object with this name. */
+    /** Returns the devices of a ResourceSlice. Empty for a claim, whose {@code spec.devices} is not a list. */
     private static Iterable<JsonNode> devices(JsonNode spec) {
         return spec.path("devices").isArray() ? spec.path("devices") : List.of();
     }

@@ -7,13 +7,15 @@ import java.util.Set;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Events: stored in the core group's form, served by {@code events.k8s.io} with newer names for the same fields. */
+/**
+ * Converts Events between the core group, in which they are stored, and {@code events.k8s.io}, which renames fields.
+ */
 final class EventConversion implements Conversion {
     private static final String[][] NAMES = {{"involvedObject", "regarding"}, {"message", "note"},
             {"reportingComponent", "reportingController"}, {"source", "deprecatedSource"},
             {"firstTimestamp", "deprecatedFirstTimestamp"}, {"lastTimestamp", "deprecatedLastTimestamp"},
             {"count", "deprecatedCount"}};
-    /** The core group always shows them. */
+    /** Fields that the core group serializes even when empty, but {@code events.k8s.io} omits. */
     private static final List<String> OMITTED_WHEN_EMPTY = List.of("reportingController", "reportingInstance");
 
     @Override

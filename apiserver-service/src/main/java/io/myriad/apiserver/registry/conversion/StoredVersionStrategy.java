@@ -12,8 +12,8 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.NameRule;
 
 /**
- * Applies a strategy that knows the stored version only to objects of another one. Errors name the fields of the stored
- * version, as upstream's do. The conversion has to change its arguments in place.
+ * Adapts a strategy for the storage version to objects of another version. As upstream, errors name the fields of the
+ * storage version. The conversion must modify its arguments in place.
  */
 final class StoredVersionStrategy implements Strategy {
     private final Strategy stored;

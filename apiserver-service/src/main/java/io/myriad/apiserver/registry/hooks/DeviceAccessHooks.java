@@ -23,9 +23,9 @@ import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
- * Restricts who gets devices. Administrative access, for devices that others may use, is for namespaces labelled for it.
- * In the status of a claim, those who allocate devices and the drivers have a part each, whatever the right to update the
- * status says: {@code resourceclaims/binding} and {@code resourceclaims/driver} only exist as names for these rights.
+ * Authorizes writes of ResourceClaims and their templates. Admin access to devices requires a label on the namespace.
+ * Updating the allocation or the device status of a claim additionally requires permissions on the synthetic
+ * subresources {@code resourceclaims/binding} and {@code resourceclaims/driver}.
  */
 public final class DeviceAccessHooks implements WriteHooks {
     private static final String LABEL = "resource.kubernetes.io/admin-access";
@@ -36,7 +36,7 @@ public final class DeviceAccessHooks implements WriteHooks {
     private final ObjectLookup lookup;
     private final Supplier<Authorizer> authorizer;
 
-    /** @param authorizer asked for at each write, for it reads roles by means of the registry */
+    /** @param authorizer supplied lazily, because it reads roles through the registry */
     public DeviceAccessHooks(ObjectLookup lookup, Supplier<Authorizer> authorizer) {
         this.lookup = lookup;
         this.authorizer = authorizer;
@@ -48,7 +48,7 @@ public final class DeviceAccessHooks implements WriteHooks {
         if (old != null) {
             JsonNode status = claim.path("status");
             errors.addAll(binding(status, old.path("status"), request));
-            // Without an allocation there are no devices to speak of.
+            // Device status only exists for an allocated claim.
             if (status.has("allocation")) {
                 errors.addAll(drivers(status, old.path("status"), request));
             }
@@ -98,7 +98,7 @@ public final class DeviceAccessHooks implements WriteHooks {
         return errors;
     }
 
-    /** The drivers of which devices came, went or changed. */
+    /** Returns the drivers whose device status entries were added, removed or changed. */
     private static Set<String> changed(JsonNode devices, JsonNode old) {
         Map<List<JsonNode>, JsonNode> before = new HashMap<>();
         old.forEach(device -> before.put(identity(device), device));
@@ -136,7 +136,7 @@ public final class DeviceAccessHooks implements WriteHooks {
         return decision.allowed() ? null : right.forbidden(decision.reason());
     }
 
-    /** What a claim asks for never changes, and who allocates gives no access that it could not have asked for. */
+    /** Checks admin access: in the immutable spec on a create, and in the allocation result on a status update. */
     private List<FieldError> administrative(ObjectNode claim, @Nullable ObjectNode old) {
         String list = old == null ? "spec.devices.requests" : "status.allocation.devices.results";
         int administrative = old == null ? requested(claim) : allocated(claim);
@@ -147,7 +147,7 @@ public final class DeviceAccessHooks implements WriteHooks {
                                 + ": true` label on the containing namespace"));
     }
 
-    /** The first request of a claim, or of a template's claim, for administrative access, or -1. */
+    /** Returns the index of the first request with {@code adminAccess} in a claim or template, or -1. */
     private static int requested(ObjectNode claim) {
         JsonNode spec = claim.path("spec").has("spec") ? claim.path("spec").path("spec") : claim.path("spec");
         return first(spec.path("devices").path("requests"),
@@ -155,7 +155,7 @@ public final class DeviceAccessHooks implements WriteHooks {
                 request -> request.has("exactly") ? request.path("exactly") : request);
     }
 
-    /** The first of the allocated devices to which the claim has administrative access, or -1. */
+    /** Returns the index of the first allocation result with {@code adminAccess}, or -1. */
     private static int allocated(ObjectNode claim) {
         return first(claim.path("status").path("allocation").path("devices").path("results"), result -> result);
     }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 
-/** Conditions in an object's status. */
+/** Reads and sets the conditions in an object's status. */
 final class Conditions {
     private Conditions() {}
 
@@ -24,7 +24,7 @@ final class Conditions {
         return null;
     }
 
-    /** Whether the condition of a type is there and {@code True}. */
+    /** Whether the condition is present with status {@code True}. */
     static boolean isTrue(JsonNode object, String type) {
         ObjectNode condition = find(object, type);
         return condition != null && condition.path("status").asString("").equals("True");

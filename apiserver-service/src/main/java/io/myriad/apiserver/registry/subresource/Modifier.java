@@ -17,16 +17,16 @@ import io.myriad.apiserver.storage.CachedObject;
 final class Modifier {
     private static final int MAX_ATTEMPTS = 32;
 
-    /** Changes the object in place; refuses with a StatusException. */
+    /** Modifies the object in place, or throws a StatusException to abort. */
     interface Change {
         void apply(ObjectNode object);
     }
 
     /**
-     * What the object must be.
+     * The preconditions of an update.
      *
-     * @param uid its uid, or empty
-     * @param resourceVersion its version, or empty
+     * @param uid the required UID, or empty
+     * @param resourceVersion the required resource version, or empty
      */
     record Preconditions(String uid, String resourceVersion) {
         static final Preconditions NONE = new Preconditions("", "");
@@ -35,9 +35,9 @@ final class Modifier {
     private Modifier() {}
 
     /**
-     * Changes an object.
+     * Applies a change to an object.
      *
-     * @return the object as it is stored now, or would be
+     * @return the stored result, or what it would be in a dry run
      */
     static CachedObject modify(ServedResource resource, String namespace, String name, Preconditions preconditions,
             boolean dryRun, Change change) {

@@ -8,7 +8,7 @@ import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.WriteRequest;
 
-/** A part of objects that clients read and write by itself, at a subresource. */
+/** A subresource through which clients read and write a part of an object. */
 public interface ObjectPart {
     /** The kind that clients send. */
     GroupVersionKind kind();
@@ -19,6 +19,6 @@ public interface ObjectPart {
 
     Result update(ObjectNode sent, WriteRequest request);
 
-    /** @param force whether an apply takes fields over from other managers */
+    /** @param force whether an apply takes ownership of conflicting fields */
     Result patch(PatchType type, byte[] patch, boolean force, WriteRequest request);
 }

@@ -21,11 +21,11 @@ import io.myriad.apiserver.registry.Updater;
 import io.myriad.apiserver.registry.WriteRequest;
 
 /**
- * Subresources that show the whole object and update one part of it: finalizers of namespaces, approval of certificate
- * signing requests, ephemeral containers, and pod resize.
+ * Subresources that accept the whole object but update only one part of it: finalizers of namespaces, approval of
+ * certificate signing requests, ephemeral containers, and pod resize.
  */
 public record PartialWrites(Registry registry, ServedResource resource) implements ObjectPart {
-    /** Whether a subresource is one of these. */
+    /** Whether this class implements the subresource. */
     public static boolean serves(String subresource) {
         return switch (subresource) {
             case "finalize", "approval", "ephemeralcontainers", "resize" -> true;

@@ -31,10 +31,10 @@ public final class PodBinding {
     /**
      * Binds a pod.
      *
-     * @param pods the resource of pods
-     * @param binding the Binding that was sent
-     * @param request names the pod
-     * @throws StatusException 409 when the pod has a node already or is being deleted
+     * @param pods the pods resource
+     * @param binding the Binding from the request
+     * @param request identifies the pod
+     * @throws StatusException 409 if the pod is already assigned to a node or is being deleted
      */
     public Result bind(ServedResource pods, ObjectNode binding, WriteRequest request) {
         Metadata metadata = Metadata.of(binding);

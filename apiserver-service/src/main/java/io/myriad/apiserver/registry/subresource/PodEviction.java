@@ -38,15 +38,14 @@ public final class PodEviction {
     private static final GroupVersionKind KIND = new GroupVersionKind("policy", "v1", "Eviction");
     private static final String CAUSE = "DisruptionBudget";
     private static final int RETRY_SECONDS = 10;
-    /** How often a pod that may go whatever its budget says is tried again because it changes meanwhile. */
+    /** The maximum number of attempts, on conflicts, to delete a pod that is not subject to its budget. */
     private static final int MAX_ATTEMPTS = 20;
-    /** Evictions that the budget's controller has not confirmed yet; beyond it something is wrong with it. */
+    /** The maximum size of {@code status.disruptedPods}; more entries mean that the disruption controller is stuck. */
     private static final int MAX_DISRUPTED_PODS = 2000;
 
     private final Registry registry;
     private final ServedResource budgets;
 
-    /** @param budgets the resource of pod disruption budgets */
     public PodEviction(Registry registry, ServedResource budgets) {
         this.registry = registry;
         this.budgets = budgets;
@@ -55,11 +54,11 @@ public final class PodEviction {
     /**
      * Evicts a pod.
      *
-     * @param pods the resource of pods
-     * @param eviction the Eviction that was sent
-     * @param options the deletion options in it
-     * @param request names the pod
-     * @throws StatusException 429 when a budget does not permit it now
+     * @param pods the pods resource
+     * @param eviction the Eviction from the request
+     * @param options its delete options
+     * @param request identifies the pod
+     * @throws StatusException 429 if a PodDisruptionBudget does not currently allow it
      */
     public Result evict(ServedResource pods, ObjectNode eviction, DeleteOptions options, WriteRequest request) {
         Metadata metadata = Metadata.of(eviction);
@@ -81,7 +80,7 @@ public final class PodEviction {
         ObjectNode pod = current(pods, request);
         for (int attempt = 1; ignoresBudgets(pod); attempt++) {
             try {
-                // A pod that is only waiting may begin to run and to count: it must still be the same one.
+                // A pending pod may start running and become subject to a budget, so require the same resource version.
                 boolean pinned = isPending(pod) && !versionGiven;
                 delete(pods, options, pinned ? Metadata.of(pod).resourceVersion() : "", request);
                 return new Result.Success(201, null);
@@ -95,10 +94,11 @@ public final class PodEviction {
         ObjectNode budget = budget(pod);
         if (budget != null && unhealthyMayGo(pod, budget)) {
             try {
-                // The pod counted as unhealthy, and may not do so any more: as upstream, whatever version was asked for.
+                // The pod was unhealthy but may recover: require this resource version, overriding the client's, as
+                // upstream.
                 delete(pods, options, Metadata.of(pod).resourceVersion(), request);
             } catch (StatusException refused) {
-                // Clients that drain nodes try again after this.
+                // Report a conflict as 429, which clients that drain nodes retry.
                 throw isConflict(refused) && !versionGiven ? notYet(Metadata.of(budget).name()) : refused;
             }
             return new Result.Success(201, null);
@@ -126,7 +126,7 @@ public final class PodEviction {
         return pod.path("status").path("phase").asString("").equals("Pending") && !Metadata.of(pod).isDeleting();
     }
 
-    /** Pods that do not run yet, or any more, disrupt nothing. */
+    /** Whether the pod is pending, terminated or terminating, so that evicting it disrupts nothing. */
     private static boolean ignoresBudgets(ObjectNode pod) {
         return switch (pod.path("status").path("phase").asString("")) {
             case "Succeeded", "Failed", "Pending" -> true;
@@ -171,7 +171,7 @@ public final class PodEviction {
                 || desired > 0 && status.path("currentHealthy").longValue(0) >= desired;
     }
 
-    /** Takes one disruption from the budget. */
+    /** Decrements the budget's {@code disruptionsAllowed} and records the pod as disrupted. */
     private void take(String name, WriteRequest request) {
         Modifier.modify(budgets, request.namespace(), name, Modifier.Preconditions.NONE, request.dryRun(), budget -> {
             ObjectNode status = budget.withObjectProperty("status");
@@ -211,7 +211,7 @@ public final class PodEviction {
                 && !condition.path("message").asString("").isEmpty();
         String reason = condition == null ? "" : condition.path("reason").asString("");
         String message = condition == null ? "" : condition.path("message").asString("");
-        // The numbers of a budget that could not be counted mean nothing.
+        // The status counts of a budget that failed to sync are meaningless.
         if (told && reason.equals("SyncFailed")) {
             return " does not allow evicting pods currently because it failed sync: " + message;
         }
@@ -243,7 +243,7 @@ public final class PodEviction {
                         0)));
     }
 
-    /** @param version the version that the pod must have, or empty for that of the options */
+    /** @param version the resource version precondition, or empty to use that of the options */
     private void delete(ServedResource pods, DeleteOptions options, String version, WriteRequest request) {
         DeleteOptions effective = version.isEmpty() ? options : of(options, version);
         if (!request.dryRun()) {

@@ -42,7 +42,7 @@ import io.myriad.apiserver.storage.CachedObject;
 public final class ScaleResource implements ObjectPart {
     private static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
 
-    /** Stands for replicas that nobody has set, so that a patch of something else does not set them to zero. */
+    /** Marks unset replicas, so that a patch of another field does not set them to zero. */
     private static final int UNSET = Integer.MIN_VALUE;
 
     private static final Strategy STRATEGY = new Strategy() {
@@ -58,7 +58,7 @@ public final class ScaleResource implements ObjectPart {
     private final ServedResource scale;
 
     /**
-     * @param parent the resource that has replicas
+     * @param parent the scalable resource
      * @param type the type of {@code autoscaling/v1 Scale}
      */
     public ScaleResource(Registry registry, ServedResource parent, ObjectType type, ScalePaths paths) {
@@ -174,7 +174,7 @@ public final class ScaleResource implements ObjectPart {
         return object;
     }
 
-    /** Whether the object says nothing of replicas; all built-in kinds have a default. */
+    /** Whether the replicas field is unset, which only a custom resource allows; built-in kinds default it. */
     private boolean lacksReplicas(ObjectNode object) {
         return parent.custom() && !at(object, paths.specReplicas()).isNumber();
     }

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
-/** Sets the AppArmor profiles of a new pod's containers from the older annotations. */
+/** Sets the {@code appArmorProfile} fields of a new pod's containers from the deprecated annotations. */
 final class AppArmorProfiles {
     private static final String LOCALHOST = "localhost/";
     private static final int PATH_LIMIT = 4095;
@@ -34,13 +34,13 @@ final class AppArmorProfiles {
         }
     }
 
-    /** Whether an annotation means this profile. */
+    /** Whether an annotation value is equivalent to this profile. */
     static boolean means(JsonNode annotation, JsonNode profile) {
         ObjectNode meant = profile(annotation.stringValue(""));
         return meant != null && TreeComparison.same(meant, profile);
     }
 
-    /** The profile that an annotation means; null for an unusable one. */
+    /** Converts an annotation value to a profile; null if it is invalid. */
     private static @Nullable ObjectNode profile(String annotation) {
         ObjectNode profile = JsonNodeFactory.instance.objectNode();
         if (annotation.startsWith(LOCALHOST)) {

@@ -18,11 +18,11 @@ final class ContainerValidation {
     private static final int EXIT_CODES_LIMIT = 255;
 
     /**
-     * What containers refer to in their pod.
+     * The parts of a pod that its containers can refer to.
      *
      * @param volumes its volumes
      * @param claims the names of its resource claims
-     * @param template whether it is a template
+     * @param template whether it is a pod template
      */
     record Context(MountValidation.Volumes volumes, Set<String> claims, boolean template) {}
 
@@ -47,7 +47,7 @@ final class ContainerValidation {
                 if (list.equals("ephemeralContainers")) {
                     EphemeralContainers.validate(container, before);
                 } else {
-                    // Those of init containers without a policy are not looked at.
+                    // The restart rules of init containers without a restartPolicy are not validated individually.
                     restartRules(container, list.equals("containers") || container.at("restartPolicy").present());
                     boolean runsOnce = list.equals("initContainers") && !container.at("restartPolicy").is("Always");
                     ProbeValidation.validate(container, !runsOnce, spec.at("terminationGracePeriodSeconds").number());
@@ -85,7 +85,7 @@ final class ContainerValidation {
         });
     }
 
-    /** What happens when the amounts of a running container change. Upstream mostly names the list, not the element. */
+    /** Validates a container's {@code resizePolicy}. Most of upstream's error paths have no list index. */
     private static void resizing(Check policies, String restartPolicy) {
         policies.unique("", policy -> policy.path("resourceName").stringValue(""));
         policies.items(policy -> {
@@ -103,7 +103,7 @@ final class ContainerValidation {
         blamed.on(text.value()).required().oneOf(supported);
     }
 
-    /** What becomes of a container that ends, by its exit code. */
+    /** Validates a container's {@code restartPolicy} and {@code restartPolicyRules}. */
     private static void restartRules(Check container, boolean each) {
         Check policy = container.at("restartPolicy").oneOfWhenPresent("Always", "Never", "OnFailure");
         Check rules = container.at("restartPolicyRules");

@@ -11,7 +11,7 @@ import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Validates the environment variables of containers, and what else is taken from fields of the pod. */
+/** Validates the environment variables of containers and downward API field references. */
 final class EnvironmentValidation {
     private static final Set<String> FIELD_PATHS = Set.of("metadata.name", "metadata.namespace", "metadata.uid",
             "spec.nodeName", "spec.serviceAccountName", "status.hostIP", "status.podIP", "status.hostIPs",
@@ -24,7 +24,7 @@ final class EnvironmentValidation {
 
     private EnvironmentValidation() {}
 
-    /** @param volumes the pod's volumes, whose files variables can be taken from */
+    /** @param volumes the pod's volumes, which a {@code fileKeyRef} can refer to */
     static void validate(Check container, JsonNode volumes) {
         container.at("env").items(variable -> {
             variable.at("name").required().named(Names::relaxedEnvironmentVariable);
@@ -94,7 +94,7 @@ final class EnvironmentValidation {
         }
     }
 
-    /** A reference to a field of the pod; {@code allowed} are the whole paths, labels and annotations go by key. */
+    /** Validates a {@code fieldRef}. {@code allowed} lists the plain paths; labels and annotations take a subscript. */
     static void fieldPath(Check reference, Set<String> allowed) {
         reference.at("apiVersion").required();
         Check path = reference.at("fieldPath").required();
@@ -106,7 +106,7 @@ final class EnvironmentValidation {
         if (bracket > 0 && text.endsWith("']")) {
             String key = text.substring(bracket + 2, text.length() - 2);
             switch (text.substring(0, bracket)) {
-                // Upstream names the reference when the key is wrong.
+                // Upstream reports an invalid key at the path of the fieldRef.
                 case "metadata.annotations" ->
                     reference.matches(any -> Names.qualifiedName(key.toLowerCase(Locale.ROOT)));
                 case "metadata.labels" -> reference.matches(any -> Names.qualifiedName(key));

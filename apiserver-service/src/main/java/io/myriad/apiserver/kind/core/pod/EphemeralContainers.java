@@ -16,14 +16,14 @@ import io.myriad.apiserver.kind.validation.TreeComparison;
 /** Adds containers to a running pod through the {@code ephemeralcontainers} subresource. */
 public final class EphemeralContainers {
     private static final String LIST = "ephemeralContainers";
-    /** Fields that make no sense for a container that is never restarted or served. */
+    /** The fields that are forbidden for ephemeral containers. */
     private static final List<String> FORBIDDEN = List.of("ports", "resources", "resizePolicy", "restartPolicy",
             "restartPolicyRules", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle");
     private static final String CANNOT = "cannot be set for an Ephemeral Container";
 
     private EphemeralContainers() {}
 
-    /** Takes everything from the old pod but these containers. */
+    /** Restores everything except the ephemeral containers from the old pod. */
     public static void prepare(ObjectNode pod, ObjectNode old) {
         ObjectNode spec = (ObjectNode) old.path("spec").deepCopy();
         Defaults.keep(spec, pod.path("spec"), LIST);
@@ -32,7 +32,7 @@ public final class EphemeralContainers {
         Defaults.keepMetadata(pod, old);
     }
 
-    /** What is wrong with a pod that {@link #prepare} has made. */
+    /** Validates a pod after {@link #prepare}. */
     public static List<FieldError> validate(ObjectNode pod, ObjectNode old) {
         if (old.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
             return List.of(FieldError.forbidden("", "static pods do not support ephemeral containers"));
@@ -57,7 +57,7 @@ public final class EphemeralContainers {
     }
 
     /**
-     * What is particular to these containers.
+     * Validates the rules specific to ephemeral containers.
      *
      * @param others the names of the pod's other containers
      */

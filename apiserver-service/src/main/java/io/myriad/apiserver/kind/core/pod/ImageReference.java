@@ -7,17 +7,19 @@ import java.util.regex.Pattern;
 final class ImageReference {
     private static final int NAME_LIMIT = 255;
     private static final String PART = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
-    /** The registry is there when the first part cannot be a repository's: it has a dot, a port or capitals. */
+    /** The first component is a registry host if it has a dot, a port or upper-case letters, or is localhost. */
     private static final Pattern REFERENCE = Pattern.compile("(?<name>(?:(?:localhost|(?=[^/]*[.:A-Z])"
             + "(?:[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?(?:\\.[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?)*"
             + "|\\[[0-9a-fA-F:]+]))(?::[0-9]+)?/)?" + PART + "(?:/" + PART + ")*)(?::(?<tag>\\w[\\w.-]{0,127}))?"
             + "(?<digest>@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?");
-    /** An image's identity, which is no name although it looks like one. */
+    /** An image ID, which is not a valid reference although it matches the syntax. */
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
     private ImageReference() {}
 
-    /** When kubelets pull an image whose creator does not say: always for the tag latest, which is meant without any. */
+    /**
+     * Returns the default pull policy: {@code Always} for the tag {@code latest}, which is also implied without a tag.
+     */
     static String pullPolicy(String image) {
         Matcher matcher = REFERENCE.matcher(image);
         if (image.length() > NAME_LIMIT * 2 || !matcher.matches() || matcher.group("name").length() > NAME_LIMIT

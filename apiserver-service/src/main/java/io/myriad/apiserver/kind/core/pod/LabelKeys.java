@@ -5,7 +5,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds a new pod's own labels to the selectors that refer to them by key: {@code matchLabelKeys} and the like. */
+/**
+ * Merges {@code matchLabelKeys} and {@code mismatchLabelKeys} of a new pod into its label selectors, using the pod's
+ * own labels.
+ */
 final class LabelKeys {
     private LabelKeys() {}
 
@@ -21,7 +24,7 @@ final class LabelKeys {
     }
 
     private static void select(JsonNode term, JsonNode labels) {
-        // No selector selects nothing, whatever the keys are.
+        // An absent selector matches nothing, regardless of the keys.
         if (term.path("labelSelector") instanceof ObjectNode selector) {
             select(selector, term.path("matchLabelKeys"), "In", labels);
             select(selector, term.path("mismatchLabelKeys"), "NotIn", labels);

@@ -8,13 +8,13 @@ import io.myriad.api.FieldError;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Validates where containers find the volumes of their pod. Upstream mostly names the list, not the element. */
+/** Validates the volume mounts and devices of containers. Most of upstream's error paths have no list index. */
 final class MountValidation {
     /**
      * The volumes of a pod.
      *
-     * @param names all that can be mounted
-     * @param claims those from claims, which alone can be devices
+     * @param names the names of all volumes
+     * @param claims the volumes backed by claims, the only ones that can be block devices
      */
     record Volumes(Set<String> names, Set<String> claims) {}
 
@@ -60,7 +60,7 @@ final class MountValidation {
         });
     }
 
-    /** A volume is either mounted or a device, and so is a path. */
+    /** Rejects a volume name or path that is used by both a mount and a device. */
     private static void taken(Check text, Check others, String field) {
         if (others.value().valueStream().anyMatch(other -> text.is(other.path(field).stringValue("")))) {
             text.fresh().invalid("must not be used for a mount and a device");

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.StringNode;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Validates the annotations that mean something to Kubernetes itself, of pods and of templates. */
+/** Validates the well-known annotations of pods and pod templates. */
 final class PodAnnotationValidation {
     static final String APP_ARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
     static final String SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
@@ -76,7 +76,7 @@ final class PodAnnotationValidation {
         }
     }
 
-    /** A profile that is given by an annotation and by a field is the same. */
+    /** Requires that a profile set by both an annotation and a field has the same value in both. */
     static void matchFields(JsonNode annotations, Check spec) {
         if (annotations.isEmpty()) {
             return;

@@ -17,11 +17,11 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 
-/** The resources that a pod asks for as a whole, next to what its containers ask for. */
+/** Defaults and validates pod-level resources ({@code spec.resources}). */
 final class PodLevelResources {
     private PodLevelResources() {}
 
-    /** Adds what the containers ask for and the pod does not mention. */
+    /** Defaults unset pod-level resources from those of the containers. */
     static void complete(JsonNode spec) {
         if (!(spec.path("resources") instanceof ObjectNode resources)
                 || resources.path("limits").isEmpty() && resources.path("requests").isEmpty()) {

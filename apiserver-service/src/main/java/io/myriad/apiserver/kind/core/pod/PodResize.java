@@ -24,13 +24,13 @@ public final class PodResize {
 
     private PodResize() {}
 
-    /** Makes the pod as it is to be stored. */
+    /** Prepares the resized pod for storage. */
     public static void prepare(ObjectNode pod, ObjectNode old) {
         keepOthers(pod, old);
         PodLevelResources.complete(pod.path("spec"));
     }
 
-    /** Takes everything from the old pod but what a resize is about. */
+    /** Restores everything except the resizable fields from the old pod. */
     static void keepOthers(ObjectNode pod, ObjectNode old) {
         JsonNode sent = pod.path("spec");
         ObjectNode spec = (ObjectNode) old.path("spec").deepCopy();
@@ -39,7 +39,7 @@ public final class PodResize {
                 spec.set(list, resized(sent.path(list), spec.path(list)));
             }
         }
-        // Older clients do not know the pod's own resources, and drop them.
+        // Older clients drop pod-level resources, which they do not know.
         if (sent.hasNonNull("resources")) {
             spec.set("resources", sent.path("resources"));
         }
@@ -51,7 +51,7 @@ public final class PodResize {
     private static ArrayNode resized(JsonNode sent, JsonNode old) {
         ArrayNode containers = JsonNodeFactory.instance.arrayNode();
         if (!names(sent).equals(names(old))) {
-            // Others, or in another order: the validation refuses them, whatever else they are.
+            // The containers differ in name or order: keep them as sent, so that validation rejects them.
             sent.forEach(containers::add);
             return containers;
         }
@@ -68,7 +68,7 @@ public final class PodResize {
         return containers.valueStream().map(container -> container.path("name").stringValue("")).toList();
     }
 
-    /** What is wrong with a pod that {@link #prepare} has made. */
+    /** Validates a pod after {@link #prepare}. */
     public static List<FieldError> validate(ObjectNode pod, ObjectNode old) {
         if (old.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
             return List.of(FieldError.forbidden("", "static pods cannot be resized"));
@@ -112,12 +112,12 @@ public final class PodResize {
         return errors;
     }
 
-    /** Whether the pod itself, not only its containers, requests something or is limited. */
+    /** Whether the pod has pod-level requests or limits. */
     private static boolean hasAmounts(JsonNode spec) {
         return AMOUNTS.stream().anyMatch(amounts -> !spec.path("resources").path(amounts).isEmpty());
     }
 
-    /** Kubelets that can resize report the resources of running containers; the first one tells. */
+    /** Whether the kubelet lacks resize support, which shows in the first running container reporting no resources. */
     private static boolean runsWithoutResizing(JsonNode status) {
         return status.path("containerStatuses").valueStream().filter(one -> one.path("state").has("running"))
                 .findFirst().filter(one -> !one.path("resources").isObject()).isPresent();
@@ -165,7 +165,7 @@ public final class PodResize {
         }
     }
 
-    /** Whether the {@code resources} of two containers or specs differ in nothing but amounts of CPU and memory. */
+    /** Whether the {@code resources} of two containers or pod specs differ only in CPU and memory. */
     private static boolean sameButAmounts(JsonNode now, JsonNode before) {
         return TreeComparison.same(withoutAmounts(now.path("resources")), withoutAmounts(before.path("resources")));
     }

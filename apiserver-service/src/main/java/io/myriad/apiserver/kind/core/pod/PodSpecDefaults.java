@@ -42,7 +42,7 @@ public final class PodSpecDefaults {
         }
     }
 
-    /** The account's name has an older alias; both are stored, and the newer one wins. */
+    /** Synchronizes {@code serviceAccountName} with its deprecated alias {@code serviceAccount}; the former wins. */
     private static void alias(ObjectNode spec) {
         String name = spec.path("serviceAccountName").stringValue("");
         String account = name.isEmpty() ? spec.path("serviceAccount").stringValue("") : name;

@@ -15,7 +15,7 @@ import io.myriad.apiserver.kind.validation.ResourceValidation;
 /** Validates pod specs, in pods and in templates. Containers, volumes and scheduling have separate classes. */
 public final class PodSpecValidation {
     private static final List<String> PROFILES = List.of("Localhost", "RuntimeDefault", "Unconfined");
-    /** The longest path of a file, without its end. */
+    /** The maximum length of a localhost profile name: PATH_MAX without the terminating null byte. */
     private static final int APP_ARMOR_NAME_LIMIT = 4095;
     private static final int HOSTNAME_LIMIT = 64;
     private static final int NAMESERVERS_LIMIT = 3;
@@ -34,7 +34,7 @@ public final class PodSpecValidation {
         validate(spec, template, Set.of());
     }
 
-    /** @param claimed volumes that containers may mount though the spec does not list them */
+    /** @param claimed additional volumes that containers may mount, from {@code volumeClaimTemplates} */
     static void validate(Check spec, boolean template, Set<String> claimed) {
         Set<String> volumes = new HashSet<>(VolumeValidation.validate(spec.at("volumes")));
         volumes.addAll(claimed);
@@ -81,12 +81,12 @@ public final class PodSpecValidation {
         securityContext(spec);
         SchedulingValidation.validate(spec);
         PodLevelResources.validate(spec, claims);
-        // Upstream names the overhead as if it were a limit.
+        // Upstream reports overhead errors under overhead.limits.
         ResourceValidation.amounts(spec.at("overhead").at("limits").on(spec.at("overhead").value()));
         preemption(spec.at("preemptionPolicy"));
     }
 
-    /** Tokens are those of an account. */
+    /** Forbids projected service account tokens in a pod without a service account. */
     private static void tokens(Check spec) {
         spec.at("volumes").items(volume -> volume.at("projected").at("sources").items(source -> {
             if (spec.at("serviceAccountName").empty() && source.at("serviceAccountToken").present()) {
@@ -95,7 +95,7 @@ public final class PodSpecValidation {
         }));
     }
 
-    /** In the node's network a container has the ports that it listens on. */
+    /** With {@code hostNetwork}, requires that each {@code hostPort} equals its {@code containerPort}. */
     private static void hostPorts(Check spec) {
         if (!spec.at("hostNetwork").isTrue()) {
             return;
@@ -108,7 +108,7 @@ public final class PodSpecValidation {
         }));
     }
 
-    /** A host name of the pod's own, whatever its other names are. */
+    /** Validates {@code hostnameOverride}. */
     private static void hostname(Check spec) {
         Check name = spec.at("hostnameOverride");
         for (String other : new String[]{"setHostnameAsFQDN", "hostNetwork"}) {
@@ -172,7 +172,7 @@ public final class PodSpecValidation {
             spec.at("shareProcessNamespace").invalid("ShareProcessNamespace and HostPID cannot both be enabled");
         }
         if (spec.at("hostUsers").present() && !spec.at("hostUsers").isTrue()) {
-            // Upstream names some of these fields by their Go names.
+            // Upstream's error paths use the Go names of some of these fields.
             for (String[] field : new String[][]{{"hostNetwork", "hostNetwork"}, {"hostPID", "HostPID"},
                     {"hostIPC", "HostIPC"}}) {
                 if (spec.at(field[0]).isTrue()) {
@@ -212,7 +212,7 @@ public final class PodSpecValidation {
         WindowsValidation.system(spec);
     }
 
-    /** Seccomp and AppArmor profiles, of pods and containers. */
+    /** Validates the seccomp and AppArmor profiles of a pod's or container's security context. */
     static void profiles(Check context) {
         Check seccomp = context.at("seccompProfile");
         if (seccomp.present()) {
@@ -237,7 +237,7 @@ public final class PodSpecValidation {
         }
     }
 
-    /** A profile on the node is named for the type Localhost, and for no other. */
+    /** Requires {@code localhostProfile} for the type Localhost, and forbids it for other types. */
     private static Check localProfile(Check profile, boolean known) {
         Check name = profile.at("localhostProfile");
         boolean local = profile.at("type").is("Localhost");

@@ -33,7 +33,7 @@ final class PodStatusValidation {
         status.at("observedGeneration").min(0);
         status.at("conditions").items(condition -> {
             if (!CONDITIONS.contains(condition.at("type").text())) {
-                // Upstream names this field by its Go name.
+                // Upstream's error path uses the Go field name.
                 condition.at("Type").on(condition.at("type").plain().value()).matches(Names::qualifiedName);
             }
             condition.at("observedGeneration").min(0);
@@ -57,7 +57,7 @@ final class PodStatusValidation {
         });
     }
 
-    /** What a container got, and in what health, is what it asked for. */
+    /** Validates {@code allocatedResourcesStatus}, whose entries must name resources that the container requests. */
     private static void allocated(Check status, String list, JsonNode containers) {
         status.at(list).items(one -> one.at("allocatedResourcesStatus").items(resource -> {
             containers.valueStream().filter(container -> one.at("name").is(container.path("name").stringValue("")))
@@ -101,10 +101,10 @@ final class PodStatusValidation {
                 + (request.stringValue("").isEmpty() ? "" : "/" + request.stringValue(""));
     }
 
-    /** Both forms of an address say the same; more than one are of different families. */
+    /** Validates a singular IP field against its list, which may have one address per IP family. */
     private static void addresses(Check status, String one, String all) {
         Check addresses = status.at(all);
-        // The error names the element, not the field in it.
+        // Upstream reports the error at the element, not at its ip field.
         addresses.items(ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses::problems));
         if (addresses.size() > 1) {
             List<String> texts = addresses.value().valueStream().map(ip -> ip.path("ip").stringValue("")).toList();
@@ -122,7 +122,7 @@ final class PodStatusValidation {
         }
     }
 
-    /** Devices are those that the pod asks for. */
+    /** Validates that the resource claim statuses refer to claims in the pod's spec. */
     private static void claims(Check status, JsonNode spec) {
         Set<String> asked = new HashSet<>();
         spec.path("resourceClaims").forEach(claim -> asked.add(claim.path("name").stringValue("")));
@@ -155,7 +155,7 @@ final class PodStatusValidation {
             mapping.at("resourceName").invalid("must match the extended resource name of an entry in "
                     + "spec.initContainers.resources.requests or spec.containers.resources.requests");
         }
-        // The error names no element.
+        // Upstream's error path has no list index.
         extended.at("requestName").on(mapping.at("requestName").value()).plain().matches(Names::dns1123Label);
         if (!seen.add(mapping.at("containerName").text() + "/" + resource + "/" + mapping.at("requestName").text())) {
             mapping.at("containerName").duplicate();

@@ -44,7 +44,7 @@ public final class PodStrategy implements Strategy {
         return true;
     }
 
-    /** The two forms of the pod's address in step; the older field wins, for clients that know no other. */
+    /** Synchronizes {@code podIP} and {@code podIPs}. The former wins, for clients that only know that field. */
     private static void addresses(ObjectNode status) {
         String older = status.path("podIP").stringValue("");
         String newer = status.path("podIPs").path(0).path("ip").stringValue("");
@@ -87,7 +87,7 @@ public final class PodStrategy implements Strategy {
         switch (target) {
             case MAIN -> {
                 Defaults.keep(pod, old, "status");
-                // Older clients do not know the pod's own resources, and drop them.
+                // Older clients drop pod-level resources, which they do not know.
                 if (!pod.path("spec").hasNonNull("resources")) {
                     Defaults.keep(Defaults.object(pod, "spec"), old.path("spec"), "resources");
                 }
@@ -100,7 +100,7 @@ public final class PodStrategy implements Strategy {
                 }
                 ObjectNode status = Defaults.object(pod, "status");
                 keepGenerations(status, old.path("status"));
-                // Older clients do not know these either.
+                // Preserve these fields too if an older client drops them.
                 for (String field : List.of("resourceClaimStatuses", "extendedResourceClaimStatus")) {
                     if (!status.hasNonNull(field)) {
                         Defaults.keep(status, old.path("status"), field);
@@ -110,7 +110,7 @@ public final class PodStrategy implements Strategy {
         }
     }
 
-    /** Old kubelets do not send back which generation a status, or a condition in it, is about. */
+    /** Preserves {@code observedGeneration} of the status and its conditions, which old kubelets drop. */
     private static void keepGenerations(ObjectNode status, JsonNode old) {
         keepGeneration(status, old);
         Map<String, Iterator<JsonNode>> before = new HashMap<>();
@@ -130,7 +130,7 @@ public final class PodStrategy implements Strategy {
         }
     }
 
-    /** A status update may not end a pod or change its owners. */
+    /** Prevents a status update from changing the deletion timestamp or the owner references. */
     private static void keepMetadata(ObjectNode pod, ObjectNode old) {
         if (pod.path("metadata") instanceof ObjectNode metadata) {
             Defaults.keep(metadata, old.path("metadata"), "deletionTimestamp");
@@ -165,7 +165,7 @@ public final class PodStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
-        // Pods are changed by programs, which nobody watches.
+        // No warnings on updates: pods are updated by controllers, whose warnings users do not see.
         return old == null ? PodWarnings.ofPod(pod) : List.of();
     }
 
@@ -193,7 +193,7 @@ public final class PodStrategy implements Strategy {
     @Override
     public long gracePeriodSeconds(ObjectNode pod, @Nullable Long requested) {
         String phase = pod.path("status").path("phase").stringValue("");
-        // Nothing runs yet, or any more: there is nothing to wait for.
+        // An unscheduled or terminated pod has no running containers, so it is deleted immediately.
         if (pod.path("spec").path("nodeName").stringValue("").isEmpty() || phase.equals("Failed")
                 || phase.equals("Succeeded")) {
             return 0;

@@ -105,7 +105,8 @@ public final class PodWarnings {
             seccomp(at, annotations, PodAnnotationValidation.SECCOMP_PREFIX + name, context);
             String appArmor = PodAnnotationValidation.APP_ARMOR_PREFIX + name;
             boolean own = context.hasNonNull("appArmorProfile");
-            // A pod's container has been given the profile that the annotation means, unless it is the pod's.
+            // In a pod, the annotation has already been copied to the container's field, unless it equals the pod's
+            // profile.
             boolean needed = template
                     ? !own && !AppArmorProfiles.means(annotations.path(appArmor), ofPod.path("appArmorProfile"))
                     : own;

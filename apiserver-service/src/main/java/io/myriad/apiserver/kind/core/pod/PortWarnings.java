@@ -7,7 +7,7 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
-/** Warnings for container ports that are defined twice or ambiguously, in whichever containers of a pod. */
+/** Warnings for duplicate or ambiguous port definitions across the containers of a pod. */
 final class PortWarnings {
     private record Port(String at, String number, String hostIp, long hostPort) {}
 

@@ -15,8 +15,8 @@ public final class ProbeValidation {
     private ProbeValidation() {}
 
     /**
-     * @param allowed whether the container goes on running, so that it can have any
-     * @param graceSeconds how long the pod may take to end
+     * @param allowed whether the container may have probes and hooks; regular init containers may not
+     * @param graceSeconds the pod's termination grace period
      */
     static void validate(Check container, boolean allowed, long graceSeconds) {
         for (String kind : new String[]{"livenessProbe", "readinessProbe", "startupProbe"}) {
@@ -58,7 +58,7 @@ public final class ProbeValidation {
         }
     }
 
-    /** Exactly one way to reach the container; when there are several, the first one is looked at. */
+    /** Requires exactly one handler type. If there are several, only the first is validated further. */
     private static void handler(Check handler, List<String> kinds, long graceSeconds) {
         handler.exactlyOne(kinds, none -> none.add(FieldError.required(none.path(), "must specify a handler type")));
         String kind = kinds.stream().filter(one -> handler.at(one).present()).findFirst().orElse("");

@@ -36,7 +36,7 @@ final class QualityOfService {
         return !positive(resources.path("requests")).isEmpty() || !positive(resources.path("limits")).isEmpty();
     }
 
-    /** Limits for everything that counts, and requests equal to them. */
+    /** Whether CPU and memory both have limits, and requests equal to them. */
     private static boolean guaranteed(JsonNode resources) {
         Map<String, Quantity> limits = positive(resources.path("limits"));
         Map<String, Quantity> requests = positive(resources.path("requests"));

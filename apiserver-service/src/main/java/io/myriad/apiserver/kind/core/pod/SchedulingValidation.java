@@ -103,7 +103,7 @@ public final class SchedulingValidation {
         LabelValidation.selector(term.at("labelSelector"));
         labelKeys(term);
         LabelValidation.selector(term.at("namespaceSelector"));
-        // Upstream names them all by a field that there is not.
+        // Upstream reports these errors under "namespace", a field that does not exist.
         term.at("namespaces").items(
                 namespace -> term.at("namespace").on(namespace.value()).matches(Names::dns1123Label));
         Check topology = term.at("topologyKey");
@@ -139,7 +139,7 @@ public final class SchedulingValidation {
         }
     }
 
-    /** Upstream reports the earlier of two alike, and only once. */
+    /** Reports duplicate spread constraints as upstream does: once, at the earlier one. */
     private static void duplicates(Check constraints, int index) {
         String key = spreadKey(constraints.item(index));
         for (int j = index + 1; j < constraints.size(); j++) {
@@ -155,7 +155,7 @@ public final class SchedulingValidation {
         return "{" + constraint.at("topologyKey").text() + ", " + constraint.at("whenUnsatisfiable").text() + "}";
     }
 
-    /** Keys whose values are taken from the pod and added to the selector, see {@link LabelKeys}. */
+    /** Validates {@code matchLabelKeys} and {@code mismatchLabelKeys}; see {@link LabelKeys}. */
     private static void labelKeys(Check term) {
         labelKeys(term, "matchLabelKeys");
         labelKeys(term, "mismatchLabelKeys");
@@ -165,7 +165,7 @@ public final class SchedulingValidation {
         Set<String> twice = new TreeSet<>();
         term.at("labelSelector").at("matchExpressions").items(expression -> {
             String key = expression.at("key").text();
-            // Once is right: that is the expression made from the key.
+            // One occurrence is expected: the expression generated from the key.
             if (!selected.add(key) && match.contains(key)) {
                 twice.add(key);
             }

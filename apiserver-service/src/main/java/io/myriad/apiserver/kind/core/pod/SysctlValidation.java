@@ -36,7 +36,7 @@ final class SysctlValidation {
         });
     }
 
-    /** With dots as separators: whichever separator comes first in a name is the one that it uses. */
+    /** Converts a sysctl name to dot separators. The first separator in a name determines which kind it uses. */
     private static String dotted(String name) {
         int dot = name.indexOf('.');
         int slash = name.indexOf('/');

@@ -41,7 +41,7 @@ public final class TolerationValidation {
         });
     }
 
-    /** Existing tolerations stay, apart from their seconds; new ones may come. */
+    /** Allows an update only to add tolerations or change their {@code tolerationSeconds}. */
     static void onlyAdded(Check now, JsonNode before) {
         List<JsonNode> kept = new ArrayList<>();
         now.value().forEach(toleration -> kept.add(withoutSeconds(toleration)));

@@ -31,7 +31,7 @@ final class VolumeValidation {
             }
             String kind = VolumeSourceValidation.only(volume, VolumeSourceValidation.OF_PODS);
             if (kind != null) {
-                // Upstream knows this one by another name.
+                // Upstream's error path uses a different name for this source.
                 Check source = volume.at(kind.equals("gcePersistentDisk") ? "persistentDisk" : kind);
                 source(source.on(volume.at(kind).value()), kind, name.text());
             }

@@ -29,7 +29,7 @@ final class WindowsValidation {
 
     private WindowsValidation() {}
 
-    /** What a pod says about its operating system fits that one. */
+    /** Rejects the fields that are not allowed for the pod's {@code spec.os.name}. */
     static void system(Check spec) {
         String system = spec.at("os").at("name").text();
         List<Check> contexts = new ArrayList<>(List.of(spec.at("securityContext")));
@@ -63,7 +63,7 @@ final class WindowsValidation {
         }
     }
 
-    /** Options of a security context. */
+    /** Validates the {@code windowsOptions} of a security context. */
     static void options(Check options) {
         options.at("gmsaCredentialSpecName").matches(Names::dns1123Subdomain);
         Check credentials = options.at("gmsaCredentialSpec");
@@ -73,7 +73,7 @@ final class WindowsValidation {
         options.at("runAsUserName").matches(WindowsValidation::userProblems);
     }
 
-    /** What is wrong with a user's name, which may come with a domain: {@code DOMAIN\\user}. */
+    /** Validates a {@code runAsUserName}, which may include a domain: {@code DOMAIN\\user}. */
     private static List<String> userProblems(String name) {
         int slash = name.indexOf('\\');
         if (name.isEmpty() || name.chars().anyMatch(Character::isISOControl) || slash != name.lastIndexOf('\\')) {
@@ -101,7 +101,9 @@ final class WindowsValidation {
         return problems;
     }
 
-    /** Either all containers of a pod run as processes of the host, in its network, or none does. */
+    /**
+     * Requires that all or none of a pod's containers are HostProcess containers, which also need {@code hostNetwork}.
+     */
     static void hostProcesses(Check spec) {
         JsonNode ofPod = hostProcess(spec);
         int all = 0;

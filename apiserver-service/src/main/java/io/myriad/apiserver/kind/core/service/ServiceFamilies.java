@@ -39,15 +39,15 @@ final class ServiceFamilies {
     }
 
     /**
-     * @param before the spec that is replaced, or a missing node
-     * @throws StatusException 422 if the fields contradict each other or the cluster
+     * @param before the old spec, or a missing node on a create
+     * @throws StatusException 422 if the fields conflict with each other or with the cluster's IP families
      */
     void complete(ObjectNode service, JsonNode before) {
         ObjectNode spec = Defaults.object(service, "spec");
         if (ServiceFields.hasType(spec, "ExternalName") || keepsPreference(spec, before)) {
             return;
         }
-        // Nobody knows the endpoints of a headless Service without a selector: they may be of both families.
+        // A headless Service without a selector has manually managed endpoints, which may be of either family.
         boolean anyFamily = spec.path("clusterIP").stringValue("").equals(ServiceFields.HEADLESS)
                 && spec.path("selector").isEmpty();
         if (Defaults.absent(spec, POLICY)) {
@@ -76,7 +76,7 @@ final class ServiceFamilies {
         }
     }
 
-    /** A Service that prefers both families does not gain or lose one just because the cluster has. */
+    /** Whether a PreferDualStack Service keeps its families, which must not change with the cluster's configuration. */
     private static boolean keepsPreference(JsonNode spec, JsonNode before) {
         return spec.path(POLICY).stringValue("").equals(PREFER_DUAL_STACK)
                 && before.path(POLICY).stringValue("").equals(PREFER_DUAL_STACK)

@@ -42,7 +42,7 @@ final class ServiceFields {
         return hasNodePorts(spec) || hasType(spec, "ClusterIP") && !spec.path("externalIPs").isEmpty();
     }
 
-    /** Completes the spec of a new service. */
+    /** Initializes the dependent fields of a new Service. */
     static void complete(ObjectNode service, ServiceFamilies families) {
         ObjectNode spec = Defaults.object(service, "spec");
         String address = spec.path("clusterIP").stringValue("");
@@ -53,7 +53,7 @@ final class ServiceFields {
         dropTrafficPolicy(spec);
     }
 
-    /** Completes the spec of a changed service with what the old one had. */
+    /** Initializes the dependent fields of an updated Service from the old spec. */
     static void complete(ObjectNode service, JsonNode before, ServiceFamilies families) {
         ObjectNode spec = Defaults.object(service, "spec");
         keepAllocated(spec, before);
@@ -65,7 +65,7 @@ final class ServiceFields {
 
     private static void dropTrafficPolicy(ObjectNode spec) {
         if (hasType(spec, "ExternalName")) {
-            // Nothing of the cluster's traffic goes there.
+            // An ExternalName Service has no cluster-internal traffic.
             spec.remove("internalTrafficPolicy");
         }
     }
@@ -87,7 +87,7 @@ final class ServiceFields {
         }
     }
 
-    /** Ports are known by their names; a number that another port has now is not given back to its old one. */
+    /** Restores omitted node ports by port name, unless another port now uses the number. */
     private static void keepNodePorts(ObjectNode spec, JsonNode before) {
         Set<Integer> used = nodePorts(spec);
         Map<String, JsonNode> known = new HashMap<>();
@@ -113,7 +113,7 @@ final class ServiceFields {
         return numbers;
     }
 
-    /** Who changes only one form of the address means both. */
+    /** Synchronizes {@code clusterIP} and {@code clusterIPs} when an update changes only one of them. */
     private static void addresses(ObjectNode spec, JsonNode before) {
         boolean changed = !TreeComparison.same(spec.path("clusterIP"), before.path("clusterIP"));
         if (!changed && spec.path("clusterIPs").isEmpty()) {
@@ -127,7 +127,7 @@ final class ServiceFields {
         }
     }
 
-    /** What the old type needed and the new one does not is dropped, unless the client changed it too. */
+    /** Clears the fields that the new Service type does not use, unless the client also changed them. */
     private static void dropUnused(ObjectNode spec, JsonNode before) {
         if (!hasType(before, "ExternalName") && hasType(spec, "ExternalName")) {
             if (TreeComparison.same(spec.path("clusterIP"), before.path("clusterIP"))

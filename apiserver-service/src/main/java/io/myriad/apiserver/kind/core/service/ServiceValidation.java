@@ -55,7 +55,7 @@ public final class ServiceValidation {
         return errors;
     }
 
-    /** @param old the spec that is replaced, or a missing node */
+    /** @param old the old spec, or a missing node on a create */
     static void clusterAddresses(Check spec, JsonNode old) {
         Check addresses = spec.at("clusterIPs");
         Check address = spec.at("clusterIP");
@@ -71,7 +71,7 @@ public final class ServiceValidation {
         }
         List<JsonNode> before = old.path("clusterIPs").valueStream().toList();
         for (int i = headless ? 1 : 0; i < addresses.size(); i++) {
-            // What was taken once is taken again.
+            // Ratcheting: addresses that the old Service had are not validated again.
             broken |= !before.contains(addresses.item(i).value())
                     && !addresses.item(i).matches(Addresses::unmappedProblems).passed();
         }
@@ -186,7 +186,7 @@ public final class ServiceValidation {
                     ? null
                     : taken.putIfAbsent(port.at("protocol").text() + "/" + node.number(), number);
             if (other != null) {
-                // To the allocator of a new service, another port's is taken already.
+                // On a create, upstream's allocator reports a node port used by another port as already allocated.
                 node.add(isNew && other != number
                         ? FieldError.invalid(node.path(), node.number(), "provided port is already allocated")
                         : FieldError.duplicate(node.path(), node.number()));
@@ -230,7 +230,7 @@ public final class ServiceValidation {
 
     private static void loadBalancer(Check check, Check spec, @Nullable ObjectNode old) {
         boolean balanced = spec.at("type").is("LoadBalancer");
-        // Upstream names this field by its Go name.
+        // Upstream's error path uses the Go field name.
         Check ranges = spec.at("LoadBalancerSourceRanges").on(spec.at("loadBalancerSourceRanges").value());
         Check annotation = check.at("metadata").at("annotations")
                 .key(SOURCE_RANGES);
@@ -239,7 +239,7 @@ public final class ServiceValidation {
         } else if (ranges.empty() && annotation.present() && !balanced) {
             annotation.forbidden(BALANCED_ONLY);
         }
-        // What was taken once is taken again.
+        // Ratcheting: ranges that the old Service had are not validated again.
         List<String> before = old == null
                 ? List.of()
                 : old.path("spec").path("loadBalancerSourceRanges").valueStream()
@@ -266,7 +266,7 @@ public final class ServiceValidation {
         }
     }
 
-    /** What a load balancer says of itself. */
+    /** Validates {@code status.loadBalancer}. */
     static void balancerStatus(Check balancer, boolean balanced) {
         Check ingress = balancer.at("ingress");
         if (!balanced && !ingress.empty()) {

@@ -66,7 +66,7 @@ public final class ClaimValidation {
         for (int i = 0; i < modes.size(); i++) {
             String mode = modes.item(i).text();
             if (!ACCESS_MODES.contains(mode)) {
-                // Upstream names the list.
+                // Upstream's error path has no list index.
                 modes.fresh().add(FieldError.notSupported(modes.path(), mode, ACCESS_MODES));
             }
             once |= mode.equals("ReadWriteOncePod");

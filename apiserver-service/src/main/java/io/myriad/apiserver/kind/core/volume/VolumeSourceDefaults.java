@@ -11,7 +11,7 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 
 /** Defaults of volume sources that pods and persistent volumes share: a table. */
 public final class VolumeSourceDefaults {
-    /** @param orEmpty whether an empty text is replaced too; upstream keeps the others as pointers */
+    /** @param orEmpty whether an empty string is also defaulted; false for upstream's pointer fields */
     private record Default(String source, String field, JsonNode value, boolean orEmpty) {}
 
     private static final List<Default> TABLE = List.of(text("iscsi", "iscsiInterface", "default"),

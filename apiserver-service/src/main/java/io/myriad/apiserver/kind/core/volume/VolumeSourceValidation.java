@@ -65,7 +65,7 @@ public final class VolumeSourceValidation {
         }
         for (String field : sources.subList(1, sources.size())) {
             if (order == PERSISTENT && field.equals(FLEX)) {
-                // Upstream does not count this one, and looks at it all the same.
+                // Upstream validates an additional flexVolume source but does not report it as a second type.
                 continue;
             }
             // Upstream spells these two otherwise here.
