@@ -1,33 +1,33 @@
 package io.myriad.cel;
 
-/** What a user may do. Expressions ask it through the variable {@code authorizer}. Thread-safe. */
+/** Authorization checks for a user, which expressions make through the {@code authorizer} variable. Thread-safe. */
 public interface Access {
     /**
-     * A question.
+     * The attributes of an authorization check.
      *
-     * @param verb such as {@code create}; the lower-case HTTP method with a path
+     * @param verb such as {@code create}; for a non-resource request the lower-case HTTP method
      * @param group the API group
-     * @param resource the resource, or empty with a path
+     * @param resource the resource; empty for a non-resource request
      * @param subresource the subresource, or empty
      * @param namespace the namespace, or empty
-     * @param name the name, or empty
+     * @param name the object's name, or empty
      * @param fieldSelector the field selector, or empty
-     * @param path a URL path, or empty with a resource
+     * @param path the URL path of a non-resource request; otherwise empty
      */
     record Question(String verb, String group, String resource, String subresource, String namespace, String name,
             String fieldSelector, String path) {}
 
     /**
-     * An answer.
+     * An authorization decision.
      *
-     * @param reason the reason, or empty
-     * @param error what went wrong while deciding, or empty
+     * @param reason the reason for the decision, or empty
+     * @param error the error that occurred during authorization, or empty
      */
     record Answer(boolean allowed, String reason, String error) {}
 
-    /** Whether the user may do it. */
+    /** Checks whether the user is authorized for a request. */
     Answer check(Question question);
 
-    /** What a service account may do. */
+    /** Returns the authorizer for a service account. */
     Access ofServiceAccount(String namespace, String name);
 }

@@ -29,7 +29,7 @@ public final class AdmissionExpression {
         this.isPatch = isPatch;
     }
 
-    /** Compiles an expression that may name what the scope has. */
+    /** Compiles an expression that may use the variables of a scope. */
     static AdmissionExpression compile(String expression, ExpressionScope scope, ExpressionResult result) {
         CelCompiler compiler = scope.compiler(result.isPatch() ? new PatchTypes(expression) : null);
         try {
@@ -48,20 +48,20 @@ public final class AdmissionExpression {
         }
     }
 
-    /** The type of what it comes to. */
+    /** Returns the expression's result type. */
     CelType type() {
         return type;
     }
 
-    /** What is wrong with it, or empty. */
+    /** Returns the compilation error, or an empty string. */
     public String error() {
         return error;
     }
 
     /**
-     * Whether it holds.
+     * Evaluates a boolean expression.
      *
-     * @throws IllegalStateException when it cannot be evaluated; the message says why
+     * @throws IllegalStateException with the reason, if the evaluation fails
      */
     public boolean holds(Map<String, Object> variables, CostBudget budget) {
         if (evaluate(variables, budget) instanceof Boolean answer) {
@@ -70,34 +70,34 @@ public final class AdmissionExpression {
         throw new IllegalStateException("must evaluate to bool");
     }
 
-    /** An object in JSON, or none, as expressions see it. */
+    /** Converts a JSON object, which may be absent, to a CEL value. */
     public static Object value(JsonNode value) {
         return value.isNull() || value.isMissingNode() ? NoObject.INSTANCE : SchemaValues.of(value, null);
     }
 
     /**
-     * A patch that an expression came to, as JSON.
+     * Converts the result of a mutation expression to JSON.
      *
-     * @throws IllegalStateException when it cannot be written so, or an object in it is not of the type of its place
+     * @throws IllegalStateException if it has no JSON form, or the type name of a nested object does not match its path
      */
     public static JsonNode patch(Object value) {
         return PatchValue.json(value);
     }
 
     /**
-     * What it comes to.
+     * Evaluates the expression.
      *
-     * @param variables values as {@link #value} makes them, and others that functions know
-     * @throws IllegalStateException when it cannot be evaluated; the message says why
+     * @param variables values from {@link #value}, or opaque values of function libraries
+     * @throws IllegalStateException with the reason, if the evaluation fails
      */
     public Object evaluate(Map<String, Object> variables) {
         return evaluate(variables, CostBudget.ofRequest());
     }
 
     /**
-     * What it comes to, as one of several expressions that have a budget together.
+     * Evaluates the expression and charges its cost to a shared budget.
      *
-     * @throws IllegalStateException when it cannot be evaluated; the message says why
+     * @throws IllegalStateException with the reason, if the evaluation fails
      */
     public Object evaluate(Map<String, Object> variables, CostBudget budget) {
         if (program == null) {
@@ -106,7 +106,10 @@ public final class AdmissionExpression {
         return evaluate(program, isPatch ? plain(variables) : variables, budget);
     }
 
-    /** For the runtime of patches, which copies maps. */
+    /**
+     * Replaces {@link NoObject} by CEL's null. The runtime for mutations copies maps and would turn it into an empty
+     * object.
+     */
     private static Map<String, Object> plain(Map<String, Object> variables) {
         Map<String, Object> plain = new HashMap<>(variables);
         plain.replaceAll((name, value) -> NoObject.plain(value));
@@ -125,7 +128,7 @@ public final class AdmissionExpression {
         }
     }
 
-    /** The message in upstream's words, where they are known. */
+    /** Returns the message of an evaluation error, translated to cel-go's wording where that is known. */
     static String reason(CelEvaluationException failure) {
         if (failure.getCause() instanceof IllegalStateException cause) {
             return String.valueOf(cause.getMessage());

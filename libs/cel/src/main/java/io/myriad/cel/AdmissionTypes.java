@@ -53,8 +53,8 @@ final class AdmissionTypes implements CelTypeProvider {
     private final @Nullable PatchTypes patches;
 
     /**
-     * @param variables the type of a policy's variables
-     * @param patches more types, or null
+     * @param variables the type of a policy's {@code variables}
+     * @param patches the additional types of mutation expressions, or null
      */
     AdmissionTypes(StructType variables, @Nullable PatchTypes patches) {
         this.types = ImmutableMap.<String, CelType>builder().putAll(Maps.uniqueIndex(FIXED, CelType::name))

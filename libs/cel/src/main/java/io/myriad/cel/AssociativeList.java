@@ -22,20 +22,20 @@ final class AssociativeList extends AbstractList<Object> implements RandomAccess
     private final List<Object> elements;
     private final List<String> keys;
 
-    /** @param keys the fields that tell elements apart; none for a set, where the whole element does */
+    /** @param keys the map keys that identify an element; empty for a set, whose elements are identified by value */
     AssociativeList(List<Object> elements, List<String> keys) {
         this.elements = elements;
         this.keys = keys;
     }
 
-    /** Whether a map has a key, which may be a number of another type. */
+    /** Whether a map contains a key. Numeric keys match across int, uint and double. */
     static boolean has(Object key, Map<?, ?> map) {
         return map instanceof SelectableDevice.Domains
                 ? map.containsKey(key)
                 : EQUALITY.findInMap(map, key).isPresent();
     }
 
-    @SuppressWarnings("unchecked") // lists of the language hold anything
+    @SuppressWarnings("unchecked") // CEL lists can hold any value
     static List<Object> sum(List<?> one, List<?> other) {
         return one instanceof AssociativeList list
                 ? list.merged(other)

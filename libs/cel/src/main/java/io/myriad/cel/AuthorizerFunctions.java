@@ -35,7 +35,7 @@ public final class AuthorizerFunctions {
 
     private AuthorizerFunctions() {}
 
-    /** The variables {@code authorizer} and {@code authorizer.requestResource}. */
+    /** Creates the variables {@code authorizer} and {@code authorizer.requestResource}. */
     public static Map<String, Object> variables(Access access, String group, String resource, String subresource,
             String namespace, String name) {
         return Map.of("authorizer", access, "authorizer.requestResource",
@@ -94,7 +94,8 @@ public final class AuthorizerFunctions {
             return new ResourceCheck(of.access, of.group, of.resource, of.subresource, of.namespace, of.name,
                     (String) given[1]);
         });
-        // None of the authorizers looks at labels: who may only do something to some objects may not do it to all.
+        // The label selector is ignored, because no authorizer uses it. The check is then for all objects, which is
+        // stricter.
         table.add("labelSelector", true, RESOURCE_CHECK, types, classes, given -> given[0]);
         table.add("check", true, DECISION, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];

@@ -20,14 +20,14 @@ final class CallCosts {
     private static final int LONGEST_NAME = 64;
 
     /**
-     * An argument; a call's target is its first.
+     * An argument of a call. The target of a member call is the first argument.
      *
-     * @param element the size of its elements, when it is a list
-     * @param literal its value when that is written as a number
+     * @param element the size of its elements, if it is a list
+     * @param literal its value, if it is an integer literal
      */
     record Argument(CelType type, Extent size, Extent element, @Nullable Long literal) {}
 
-    /** @param result the size of the result, or null when its type says it */
+    /** @param result the estimated size of the result, or null if it follows from the result type */
     record Estimate(Extent cost, @Nullable Extent result) {}
 
     private CallCosts() {}
@@ -136,7 +136,7 @@ final class CallCosts {
         return new Estimate(size.times(factor).plus(Extent.of(1 + CostTracker.LIST)), size);
     }
 
-    /** @param keys what elements are compared by */
+    /** @param keys the sort keys of the elements */
     private static Estimate sorted(Argument keys) {
         boolean texts = !keys.type.parameters().isEmpty() && switch (keys.type.parameters().getFirst().kind()) {
             case STRING, BYTES -> true;
@@ -145,7 +145,7 @@ final class CallCosts {
         return listed(texts ? 2 + CostTracker.TRAVERSAL : 2, keys.size.times(keys.size));
     }
 
-    /** How long a text is after its parts were replaced. */
+    /** Estimates the length of a string after {@code replace}. */
     private static Extent replaced(Extent text, Extent old, Extent with) {
         double max = old.min() == 0 ? text.max() + 1 : with.max() <= old.min() ? 0 : Math.ceil(text.max() / old.min());
         double keptAtMost = old.min() == 0 || with.max() <= old.min() ? text.max() : 0;

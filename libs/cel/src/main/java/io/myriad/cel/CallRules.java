@@ -38,7 +38,7 @@ final class CallRules implements CelAstValidator {
                 case "matches" -> pattern(call.function(), call.args().getLast(), issues);
                 case "find", "findAll" -> pattern(call.function(), call.args().getFirst(), issues);
                 default -> {
-                    // The types say enough.
+                    // Type checking is enough for other functions.
                 }
             }
         });
@@ -53,7 +53,7 @@ final class CallRules implements CelAstValidator {
         }
     }
 
-    /** A pattern that is written out has to be one of the syntax that evaluation uses, which is not Java's. */
+    /** Validates a literal pattern against the RE2 syntax used in evaluation, which differs from Java's. */
     private static void pattern(String function, CelExpr argument, IssuesFactory issues) {
         if (argument.getKind() != Kind.CONSTANT
                 || argument.constant().getKind() != CelConstant.Kind.STRING_VALUE) {

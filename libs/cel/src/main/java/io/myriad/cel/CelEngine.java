@@ -14,30 +14,30 @@ public final class CelEngine {
     private final LongConsumer compilations;
     private final LongConsumer evaluations;
 
-    /** An engine that nobody measures. */
+    /** Creates an engine without metrics. */
     public CelEngine() {
         this(nanos -> {}, nanos -> {});
     }
 
     /**
-     * @param compilations takes the nanoseconds for which the rules of a schema were compiled
-     * @param evaluations takes those for which they were evaluated for an object
+     * @param compilations receives the nanoseconds spent compiling the rules of a schema
+     * @param evaluations receives the nanoseconds spent evaluating them for an object
      */
     public CelEngine(LongConsumer compilations, LongConsumer evaluations) {
         this.compilations = compilations;
         this.evaluations = evaluations;
     }
 
-    /** Evaluates the rules of a schema, which is that of a whole object. Rules are compiled when they are first used. */
+    /** Returns the evaluator for the rules of a resource's root schema. Rules are compiled on first use. */
     public RuleEvaluator evaluator(Structural schema) {
         return new Lazy(schema);
     }
 
     /**
-     * Validates the rules of a schema and of the schemas below it.
+     * Validates the rules of a schema and of its nested schemas.
      *
-     * @param schema the schema of a version, which is that of a whole object
-     * @param path the schema's path in the definition
+     * @param schema the root schema of one version
+     * @param path the schema's field path in the CustomResourceDefinition
      */
     public List<FieldError> check(Structural schema, String path) {
         long start = System.nanoTime();
@@ -46,7 +46,7 @@ public final class CelEngine {
         return errors;
     }
 
-    /** Compiles when it is used first. */
+    /** An evaluator that compiles its rules on first use. */
     private final class Lazy implements RuleEvaluator {
         private final Structural schema;
         private volatile @Nullable SchemaProgram program;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The claims of a token as expressions see them in kube-apiserver: all numbers are doubles, and the fields of objects
- * within a claim can also be selected by their escaped names, such as {@code claims.roles.my__dash__app}.
+ * Converts the claims of a token to CEL values as kube-apiserver does: all numbers are doubles, and the fields of
+ * nested objects can also be selected by their escaped names, such as {@code claims.roles.my__dash__app}.
  */
 public final class ClaimValues {
     private ClaimValues() {}

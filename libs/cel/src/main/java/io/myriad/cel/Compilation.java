@@ -25,12 +25,15 @@ final class Compilation {
         this.schema = schema;
     }
 
-    /** Rules of a definition that is being written. */
+    /** Compiles the rules of a CustomResourceDefinition that is being created or updated. */
     List<CompiledRule> run() {
         return run(false);
     }
 
-    /** Rules of a definition that is stored, maybe since a version that took more. */
+    /**
+     * Compiles the rules of a stored CustomResourceDefinition, which an earlier, more permissive version may have
+     * accepted.
+     */
     List<CompiledRule> runStored() {
         return run(true);
     }

@@ -5,26 +5,26 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.custom.Structural;
 
 /**
- * A rule that was compiled.
+ * A compiled validation rule.
  *
- * @param rule the rule
- * @param program what evaluates it, or null when it could not be compiled
- * @param usesOldSelf whether it is about changes
- * @param message makes the message of a violation, or null
- * @param error why it could not be compiled, or empty
- * @param messageError why the message could not be, or empty
- * @param cost what one evaluation costs at most
- * @param messageCost what making the message costs at most
+ * @param rule the source rule
+ * @param program the compiled expression, or null if compilation failed
+ * @param usesOldSelf whether it is a transition rule
+ * @param message the compiled {@code messageExpression}, or null
+ * @param error the rule's compilation error, or empty
+ * @param messageError the compilation error of the {@code messageExpression}, or empty
+ * @param cost the estimated maximum cost of one evaluation
+ * @param messageCost the estimated maximum cost of the {@code messageExpression}
  */
 record CompiledRule(Structural.Rule rule, @Nullable Program program, boolean usesOldSelf,
         @Nullable Program message, String error, String messageError,
         double cost, double messageCost) {
-    /** Whether the rule holds for values that were not there before, where it names {@code oldSelf}. */
+    /** Whether a transition rule is also evaluated when there is no old value. */
     boolean optionalOldSelf() {
         return Boolean.TRUE.equals(rule.optionalOldSelf());
     }
 
-    /** The rule with what makes its message. */
+    /** Returns a copy with the compiled {@code messageExpression}. */
     CompiledRule withMessage(@Nullable Program made, String failure, double costOfMessage) {
         return new CompiledRule(rule, program, usesOldSelf, made, error, failure, cost, costOfMessage);
     }

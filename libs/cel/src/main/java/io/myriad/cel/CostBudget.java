@@ -1,13 +1,13 @@
 package io.myriad.cel;
 
-/** The cost budget shared by the expressions of one request, in the units of upstream. Used by one thread. */
+/** The runtime cost budget shared by the expressions of one request, in upstream's cost units. Not thread-safe. */
 public final class CostBudget {
-    /** What one evaluation may cost. */
+    /** The cost limit of one evaluation (upstream's {@code PerCallLimit}). */
     static final long OF_CALL = 1_000_000;
     private static final long OF_REQUEST = 10_000_000;
     private static final long OF_MATCH_CONDITIONS = 2_500_000;
 
-    /** Steps of {@link WorkTracker} for one evaluation, and for all of a request. */
+    /** Limits on {@link WorkTracker} steps, for one evaluation and for a whole request. */
     private static final long STEPS_OF_CALL = 100_000_000;
     private static final long STEPS_OF_REQUEST = 500_000_000;
 
@@ -18,12 +18,12 @@ public final class CostBudget {
         this.left = left;
     }
 
-    /** For the rules of a custom resource, or for a policy's binding. */
+    /** Returns the budget for the rules of a custom resource, or for one binding of an admission policy. */
     public static CostBudget ofRequest() {
         return new CostBudget(OF_REQUEST);
     }
 
-    /** For the match conditions of a webhook. */
+    /** Returns the budget for the match conditions of a webhook. */
     public static CostBudget ofMatchConditions() {
         return new CostBudget(OF_MATCH_CONDITIONS);
     }
@@ -43,7 +43,7 @@ public final class CostBudget {
         left -= cost;
     }
 
-    /** An evaluation was stopped because it costs too much. */
+    /** Thrown when an evaluation exceeds its cost limit or the remaining budget. */
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.custom.Structural;
 
 /**
- * Estimates the maximum cost of an expression, in the units of upstream, to decide whether a CustomResourceDefinition
- * may contain it. Used for one expression.
+ * Estimates the maximum cost of an expression, in upstream's cost units, to decide whether a CustomResourceDefinition
+ * may contain it. An instance estimates one expression.
  */
 final class CostEstimate {
-    /** What is known of an expression's elements. */
+    /** The estimated sizes of the keys and values in a list or map. */
     private record Elements(boolean inList, Extent keys, Extent values) {}
 
     /** A variable of a comprehension. */
     private record Local(List<String> path, @Nullable Extent size, @Nullable Elements elements) {}
 
-    /** Tells how large the values are that an expression gets. */
+    /** Provides size limits for the input values of an expression. */
     interface Sizes {
         /**
-         * The most elements or characters of a value, or null when nothing is known.
+         * Returns the range of a value's element or character count, or null if it is unknown.
          *
-         * @param path a variable and what follows it: fields, and {@code @items}, {@code @keys} and {@code @values}
+         * @param path a variable followed by field names, {@code @items}, {@code @keys} or {@code @values}
          */
         @Nullable
         Extent at(List<String> path);
@@ -55,12 +55,12 @@ final class CostEstimate {
         this.declared = declared;
     }
 
-    /** The most that one evaluation over values of a schema costs. */
+    /** Estimates the maximum cost of one evaluation, with input sizes taken from a schema. */
     static double of(CelAbstractSyntaxTree tree, Structural schema) {
         return of(tree, path -> SchemaSizes.at(schema, path.subList(1, path.size())));
     }
 
-    /** The most that one evaluation costs. */
+    /** Estimates the maximum cost of one evaluation. */
     static double of(CelAbstractSyntaxTree tree, Sizes declared) {
         return new CostEstimate(tree, declared).cost(tree.getExpr()).max();
     }
@@ -126,7 +126,7 @@ final class CostEstimate {
         return cost;
     }
 
-    /** Whether a comprehension only names a value. */
+    /** Whether a comprehension only binds a variable, as {@code cel.bind} does. */
     private static boolean isBinding(CelExpr.CelComprehension loop) {
         return loop.iterRange().getKind() == Kind.LIST && loop.iterRange().list().elements().isEmpty()
                 && loop.loopCondition().getKind() == Kind.CONSTANT
@@ -178,7 +178,7 @@ final class CostEstimate {
                 }
             }
             default -> {
-                // Nothing is known of the result.
+                // The size of the result is unknown.
             }
         }
         return cost.plus(count.times(step));
@@ -249,7 +249,7 @@ final class CostEstimate {
         return texts ? size.times(CostTracker.TRAVERSAL) : Extent.of(1);
     }
 
-    /** The target, when there is one, and the arguments. */
+    /** Returns the arguments of a call, preceded by its target if it has one. */
     private List<CallCosts.Argument> arguments(CelExpr.CelCall call) {
         List<CelExpr> all = new ArrayList<>();
         call.target().ifPresent(all::add);
@@ -326,7 +326,9 @@ final class CostEstimate {
         return known == null ? Extent.UNKNOWN : known;
     }
 
-    /** How large a value is: as computed, as written, as the schema says, or as its type says. */
+    /**
+     * Returns the size of a value from an earlier estimate, its literal, its schema or its type; null if it is unknown.
+     */
     private @Nullable Extent known(CelExpr node) {
         Extent computed = sizes.get(node.id());
         if (computed != null) {
@@ -348,7 +350,7 @@ final class CostEstimate {
                 return Extent.of(node.map().entries().size());
             }
             default -> {
-                // Its schema or type may say.
+                // Fall back to the schema and the type below.
             }
         }
         List<String> path = path(node);

@@ -11,8 +11,8 @@ import dev.cel.runtime.CelEvaluationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the cost of an evaluation and stops it at its limit. The cost of a call depends on the size of its
- * arguments, with the units and factors of upstream. Used for one evaluation.
+ * Tracks the runtime cost of an evaluation and stops it at its limit. The cost of a call depends on the size of its
+ * arguments, with upstream's units and factors. An instance tracks one evaluation.
  */
 final class CostTracker implements CelEvaluationListener {
     static final double TRAVERSAL = 0.1;
@@ -20,9 +20,9 @@ final class CostTracker implements CelEvaluationListener {
     static final long LIST = 10;
     static final long MAP = 30;
     static final long STRUCTURE = 40;
-    /** Two may be asked by one expression. */
+    /** The cost of an authorization check. The per-call limit allows two per expression. */
     static final long AUTHORIZATION = 350_000;
-    /** Lists of fewer elements are put together for the price of a step. */
+    /** Concatenating two lists costs one unit if either has fewer elements than this. */
     private static final long SMALL_LIST = 1_000;
 
     private final Program program;
@@ -87,7 +87,7 @@ final class CostTracker implements CelEvaluationListener {
         return at < call.args().size() ? values[(int) call.args().get(at).id()] : null;
     }
 
-    /** The part of a call's cost that depends on its result. {@link GrowingFunctions} limits those results. */
+    /** Returns the part of a call's cost that depends on its result. {@link GrowingFunctions} limits those results. */
     private static long result(CelExpr.CelCall call, @Nullable Object result) {
         return switch (call.function()) {
             case "join" -> scaled(size(result), 2 * TRAVERSAL);
@@ -96,7 +96,7 @@ final class CostTracker implements CelEvaluationListener {
         };
     }
 
-    /** The part of a call's cost that is charged before the call is made. */
+    /** Returns the part of a call's cost that is charged before the call runs. */
     private long call(CelExpr.CelCall call) {
         return switch (call.function()) {
             case "_&&_", "_||_", "_?_:_", "join" -> 0;
@@ -132,7 +132,7 @@ final class CostTracker implements CelEvaluationListener {
         };
     }
 
-    /** What it costs to parse a selector into its requirements, which take two characters each at least. */
+    /** Returns the cost of parsing a selector, assuming at least two characters per requirement. */
     static Extent selector(Extent length) {
         return Extent.of(LIST).plus(length.times(TRAVERSAL)).plus(length.times(0.5).times(LIST + STRUCTURE));
     }
@@ -164,7 +164,7 @@ final class CostTracker implements CelEvaluationListener {
         };
     }
 
-    /** What it costs to look at everything in a value. */
+    /** Returns the cost of traversing a value recursively. */
     private static long traversal(@Nullable Object value) {
         return switch (value) {
             case String text -> (long) (text.length() * TRAVERSAL);

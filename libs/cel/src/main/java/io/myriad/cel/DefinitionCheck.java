@@ -15,9 +15,9 @@ import io.myriad.api.custom.Structural;
 final class DefinitionCheck {
     private static final double MAX_COST = 10_000_000;
     private static final double MAX_TOTAL_COST = 100_000_000;
-    /** How many of the costliest rules are named when all together cost too much. */
+    /** Number of most expensive rules that are reported when the total cost limit is exceeded. */
     private static final int NAMED = 4;
-    /** Values in lists and maps without a limit: as many as fit into a request. */
+    /** The cardinality within unbounded lists and maps. It is then estimated from the maximum request size. */
     private static final double UNLIMITED = -1;
 
     private record Costly(String path, double cost) {}
@@ -41,8 +41,8 @@ final class DefinitionCheck {
     }
 
     /**
-     * @param uncorrelated the nearest place above whose values have no earlier ones, or empty
-     * @param count how many values of the schema an object can have, or {@link #UNLIMITED}
+     * @param uncorrelated the path of the nearest ancestor whose values cannot be correlated with old ones, or empty
+     * @param count the maximum cardinality of this schema's values in an object, or {@link #UNLIMITED}
      */
     private void check(Structural schema, String path, String uncorrelated, double count) {
         if (!schema.hasRules()) {

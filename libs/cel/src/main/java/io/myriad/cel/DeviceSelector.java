@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeviceSelector {
     private static final String DEVICE = "kubernetes.DRADevice";
-    /** What selecting one device may cost. */
+    /** The cost limit for evaluating a selector on one device. */
     private static final double MAX_COST = 1_000_000;
     private static final Extent MAX_ENTRIES = new Extent(0, 32);
     private static final Extent MAX_DOMAIN = new Extent(0, 63);
@@ -48,7 +48,7 @@ public final class DeviceSelector {
         this.program = program;
     }
 
-    /** Made when the first selector comes. */
+    /** Holds the compiler, which is created when the first selector is compiled. */
     private static final class Lazy {
         static final CelCompiler COMPILER = Environment.compiler().addLibraries(CelExtensions.bindings())
                 .setTypeProvider(new Types()).addVar("device", TYPE).build();
@@ -70,7 +70,7 @@ public final class DeviceSelector {
         return MapType.create(SimpleType.STRING, MapType.create(SimpleType.STRING, value));
     }
 
-    /** How large the parts of a device can be. */
+    /** Returns the size limits of a device's fields, for cost estimation. */
     private static @Nullable Extent size(List<String> path) {
         String last = path.getLast();
         if (!path.getFirst().equals("device")) {
@@ -88,7 +88,7 @@ public final class DeviceSelector {
         };
     }
 
-    /** Compiles a selector. What is wrong with it, the result says. */
+    /** Compiles a selector. A compilation error is reported by the result's {@link #error}. */
     public static DeviceSelector compile(String expression) {
         try {
             CelAbstractSyntaxTree tree = Environment.check(Lazy.COMPILER, expression);
@@ -104,20 +104,20 @@ public final class DeviceSelector {
         }
     }
 
-    /** What is wrong with it, or empty. */
+    /** Returns the compilation error, or an empty string. */
     public String error() {
         return error;
     }
 
-    /** What looking at one device costs at most. */
+    /** Returns the estimated maximum cost of one evaluation. */
     public double cost() {
         return cost;
     }
 
     /**
-     * Whether it selects the device.
+     * Whether the selector matches a device.
      *
-     * @throws IllegalStateException when it cannot be evaluated; the message says why
+     * @throws IllegalStateException with the reason, if the evaluation fails
      */
     public boolean matches(SelectableDevice device) {
         if (program == null) {
@@ -130,7 +130,7 @@ public final class DeviceSelector {
         throw new IllegalStateException("CEL result could not be converted to bool");
     }
 
-    /** Whether it may cost more than selecting one device may. */
+    /** Whether the estimated cost exceeds {@link #MAX_COST}. */
     public boolean isTooComplex() {
         return cost > MAX_COST;
     }

@@ -45,7 +45,10 @@ import static dev.cel.extensions.CelStringExtensions.Function.UPPER_ASCII;
 final class Environment {
     static final CelOptions OPTIONS = CelOptions.current().evaluateCanonicalTypesToNativeValues(true)
             .enableHeterogeneousNumericComparisons(true).build();
-    /** The library's version 2, which has no {@code reverse}; the rest is in {@link GrowingFunctions}. */
+    /**
+     * Version 2 of the strings extension, which has no {@code reverse}. Its other functions are in
+     * {@link GrowingFunctions}.
+     */
     private static final CelStringExtensions STRINGS = CelExtensions.strings(CHAR_AT, INDEX_OF, LAST_INDEX_OF,
             LOWER_ASCII, QUOTE, SPLIT, SUBSTRING, TRIM, UPPER_ASCII);
     private static final CelStringExtensions REVERSE_STRING = CelExtensions
@@ -69,7 +72,7 @@ final class Environment {
                 .addFunctionBindings(PatchFunctions.bindings());
     }
 
-    /** A compiler without variables. */
+    /** Returns a compiler without variable declarations. */
     static CelCompilerBuilder compiler() {
         return CelCompilerFactory.standardCelCompilerBuilder().setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS).addMacros(SortBy.MACRO)
@@ -80,15 +83,15 @@ final class Environment {
     }
 
     /**
-     * A compiler for rules that are stored: it also has what Myriad took before it had Kubernetes' environment, so that
-     * objects of such definitions can still be written.
+     * Returns the compiler for stored rules. It also has functions that earlier versions of Myriad accepted beyond
+     * Kubernetes' environment, so that objects of such definitions can still be written.
      */
     static CelCompilerBuilder compilerOfStored() {
         return compiler().addLibraries(REVERSE_STRING, CelExtensions.encoders(OPTIONS), CelExtensions.math(OPTIONS),
                 CelExtensions.bindings());
     }
 
-    /** A compiler for expressions that make patches. */
+    /** Returns the compiler for mutation expressions. */
     static CelCompilerBuilder compilerOfPatches() {
         return compiler().addFunctionDeclarations(PatchFunctions.declarations());
     }
@@ -118,7 +121,7 @@ final class Environment {
         return new Program(RUNTIME, tree);
     }
 
-    /** For an expression that makes a patch. */
+    /** Creates the program of a mutation expression. */
     static Program programOfPatch(CelAbstractSyntaxTree tree) throws CelEvaluationException {
         return new Program(RUNTIME_OF_PATCHES, tree);
     }
@@ -126,7 +129,7 @@ final class Environment {
     /**
      * Evaluates a program.
      *
-     * @throws CostBudget.ExceededException when it costs more than one evaluation may, or than is left
+     * @throws CostBudget.ExceededException if it exceeds the per-call limit or the remaining budget
      */
     static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget)
             throws CelEvaluationException {
@@ -137,7 +140,7 @@ final class Environment {
             Object result = ScopedValue.where(WorkTracker.CURRENT, work)
                     .call(() -> program.executable().trace(variables, tracker));
             work.traverse(result, 1);
-            if (tracker.cost() > limit) { // "or" and "and" go on after a failure of one side
+            if (tracker.cost() > limit) { // || and && can absorb the exception of one operand
                 throw new CostBudget.ExceededException();
             }
             return result;

@@ -66,7 +66,7 @@ final class Evaluation {
         }
     }
 
-    /** The element that had the same key before, or null. */
+    /** Returns the element of the old list that has the same map keys, or null. */
     private static @Nullable JsonNode earlier(Structural list, JsonNode element, @Nullable JsonNode old) {
         if (!(old instanceof ArrayNode elements) || !list.listType().equals("map")) {
             return null;
@@ -174,7 +174,7 @@ final class Evaluation {
                     return text;
                 }
             } catch (CelEvaluationException | CostBudget.ExceededException failure) {
-                // The rule's own message says what is wrong then.
+                // Fall back to the rule's static message.
             }
         }
         String own = compiled.rule().message().strip();

@@ -11,17 +11,17 @@ import dev.cel.common.types.StructTypeReference;
 
 /** The result type that an expression must have. */
 public enum ExpressionResult {
-    /** True or false. */
+    /** A boolean. */
     CONDITION(SimpleType.BOOL),
-    /** A text, such as a message. */
+    /** A string, such as a message. */
     TEXT(SimpleType.STRING),
-    /** A text, or null for none. */
+    /** A string or null. */
     OPTIONAL_TEXT(SimpleType.STRING, SimpleType.NULL_TYPE),
-    /** Anything. */
+    /** Any type. */
     ANY,
-    /** What is to be merged into an object: {@code Object{...}}. */
+    /** An apply configuration: {@code Object{...}}. */
     OBJECT(StructTypeReference.create(PatchTypes.OBJECT)),
-    /** The operations of a patch: {@code [JSONPatch{...}]}. */
+    /** A list of JSON patch operations: {@code [JSONPatch{...}]}. */
     JSON_PATCH(ListType.create(StructTypeReference.create(PatchTypes.OPERATION)));
 
     private final List<CelType> types;
@@ -32,7 +32,7 @@ public enum ExpressionResult {
 
     boolean isPatch() { return this == OBJECT || this == JSON_PATCH; }
 
-    /** What is wrong with a type, or empty. */
+    /** Returns the error for a wrong result type, or an empty string if the type is accepted. */
     String problem(CelType type) {
         String got = name(type);
         List<String> wanted = types.stream().map(ExpressionResult::name).toList();

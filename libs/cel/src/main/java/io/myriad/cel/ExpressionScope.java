@@ -33,29 +33,30 @@ public final class ExpressionScope {
         this.schemas = schemas;
     }
 
-    /** One thing whose type is not known, such as the claims of a token. */
+    /** Returns a scope with one dynamically typed variable, such as the {@code claims} of a token. */
     public static ExpressionScope of(String name) {
         return new ExpressionScope(Map.of(name, SimpleType.DYN), Map.of(), null);
     }
 
-    /** The variable {@code user}, as the validation rules of an authenticator have it. */
+    /** Returns the scope of an authenticator's user validation rules, with the variable {@code user}. */
     public static ExpressionScope ofUser() {
         return new ExpressionScope(Map.of("user", AdmissionTypes.USER), Map.of(), null);
     }
 
     /**
-     * A write: its objects, its request, its namespace, and whom to ask what the user may do.
+     * Returns the scope of an admission request: {@code object}, {@code oldObject}, {@code request},
+     * {@code namespaceObject} and {@code authorizer}.
      *
-     * @param parameters whether there are {@code params}
+     * @param parameters whether {@code params} is declared
      */
     public static ExpressionScope ofWrite(boolean parameters) {
         return ofWrite(SimpleType.DYN, parameters ? SimpleType.DYN : null, null);
     }
 
     /**
-     * The same for objects whose types are known, to check expressions.
+     * Returns the scope of an admission request with typed objects, for type checking.
      *
-     * @param parameterSchema null if it is not known
+     * @param parameterSchema the schema of {@code params}; null if it is unknown
      */
     static ExpressionScope ofTypedWrite(Structural object, boolean parameters, @Nullable Structural parameterSchema) {
         SchemaTypes schemas = new SchemaTypes(false);
@@ -80,14 +81,14 @@ public final class ExpressionScope {
         return new ExpressionScope(names, Map.of(), schemas);
     }
 
-    /** The same for a policy that makes names of its own, {@code variables.a}; there are none yet. */
+    /** Returns a copy that declares a policy's {@code variables}, initially without members. */
     public ExpressionScope withVariables() {
         Map<String, CelType> more = new LinkedHashMap<>(names);
         more.put("variables", AdmissionTypes.variables(Map.of()));
         return new ExpressionScope(more, Map.of(), schemas);
     }
 
-    /** The same with another variable, of the type that its expression has. */
+    /** Returns a copy with another member of {@code variables}, typed like its expression. */
     public ExpressionScope with(String variable, AdmissionExpression expression) {
         Map<String, CelType> all = new LinkedHashMap<>(variables);
         all.put(variable, schemas == null ? known(expression.type()) : expression.type());
@@ -96,7 +97,7 @@ public final class ExpressionScope {
         return new ExpressionScope(more, all, schemas);
     }
 
-    /** The same for those that make messages, which may not ask what the user may do. */
+    /** Returns a copy without {@code authorizer}, for message expressions. */
     public ExpressionScope withoutAuthorizer() {
         Map<String, CelType> fewer = new LinkedHashMap<>(names);
         fewer.remove("authorizer");
@@ -104,12 +105,14 @@ public final class ExpressionScope {
         return new ExpressionScope(fewer, variables, schemas);
     }
 
-    /** Compiles an expression. What is wrong with it, the result says. */
+    /** Compiles an expression. A compilation error is reported by the result's {@link AdmissionExpression#error}. */
     public AdmissionExpression compile(String expression, ExpressionResult result) {
         return AdmissionExpression.compile(expression, this, result);
     }
 
-    /** Whether an expression has {@code variable.field} or {@code variable.?field}; false if it does not compile. */
+    /**
+     * Whether an expression contains {@code variable.field} or {@code variable.?field}; false if it does not compile.
+     */
     public boolean selects(String expression, String variable, String field) {
         try {
             return CelNavigableAst.fromAst(Environment.check(compiler(null), expression)).getRoot().allNodes()
@@ -127,7 +130,7 @@ public final class ExpressionScope {
                         && call.args().getLast().constantOrDefault().equals(CelConstant.ofValue(field));
     }
 
-    /** @param patches the types of patches, for an expression that makes one */
+    /** @param patches the types for a mutation expression; otherwise null */
     CelCompiler compiler(@Nullable PatchTypes patches) {
         CelCompilerBuilder builder = patches == null ? Environment.compiler() : Environment.compilerOfPatches();
         names.forEach(builder::addVar);
@@ -138,7 +141,7 @@ public final class ExpressionScope {
                 .build();
     }
 
-    /** The type as other expressions see it: structures and functions' own types are not kept. */
+    /** Returns a variable's type as other expressions see it: structs and opaque types become {@code dyn}. */
     private static CelType known(CelType type) {
         return switch (type) {
             case SimpleType simple -> simple;

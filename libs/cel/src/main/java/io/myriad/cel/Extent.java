@@ -1,8 +1,8 @@
 package io.myriad.cel;
 
 /**
- * The minimum and maximum of a size or a cost. Unlimited values have the largest unsigned 64-bit integer as their
- * maximum.
+ * The minimum and maximum of an estimated size or cost. Unbounded values have the largest unsigned 64-bit integer as
+ * their maximum.
  */
 record Extent(double min, double max) {
     static final double UNLIMITED = 0x1p64;
@@ -25,7 +25,7 @@ record Extent(double min, double max) {
         return new Extent(Math.min(UNLIMITED, Math.ceil(min * factor)), Math.min(UNLIMITED, Math.ceil(max * factor)));
     }
 
-    /** From the smaller to the larger. */
+    /** Returns the smallest range that covers both ranges. */
     Extent or(Extent other) {
         return new Extent(Math.min(min, other.min), Math.max(max, other.max));
     }

@@ -9,7 +9,7 @@ final class FieldNames {
 
     private FieldNames() {}
 
-    /** {@code .spec['a.b']} becomes {@code .spec[a.b]}; names that are plain get a dot. */
+    /** Normalizes a path: {@code .spec['a.b']} becomes {@code .spec[a.b]}, and simple names use dot notation. */
     static String normal(String path) {
         return QUOTED.matcher(path.strip()).replaceAll(step -> {
             String name = step.group(1).replace("\\'", "'");

@@ -19,18 +19,18 @@ final class FunctionTable {
     private final Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
     private final List<CelFunctionBinding> bindings = new ArrayList<>();
 
-    /** Evaluates a call. */
+    /** The implementation of a function. */
     interface Body {
         Object apply(Object[] arguments) throws CelEvaluationException;
     }
 
     /**
-     * Adds a function.
+     * Adds a function overload.
      *
-     * @param member whether it is called on its first argument
-     * @param classes the classes of the arguments' values
+     * @param member whether it is called as a method of its first argument
+     * @param classes the Java classes of the arguments
      */
-    @SuppressWarnings("Immutable") // bodies keep nothing
+    @SuppressWarnings("Immutable") // implementations are stateless
     void add(String name, boolean member, CelType result, List<CelType> parameters, List<Class<?>> classes, Body body) {
         List<CelOverloadDecl> known = overloads.computeIfAbsent(name, first -> new ArrayList<>());
         String id = "k8s_" + name.replace('.', '_') + "_" + known.size();
@@ -51,12 +51,12 @@ final class FunctionTable {
         return bindings;
     }
 
-    /** A type of values that only functions make and take. */
+    /** Returns an opaque type, whose values only functions can create and inspect. */
     static CelType type(String name) {
         return OpaqueType.create(name);
     }
 
-    /** Whether something can be made, such as an address from a text. */
+    /** Whether a conversion, such as parsing an IP address, succeeds. */
     static boolean succeeds(Attempt attempt) {
         try {
             attempt.run();
@@ -66,12 +66,12 @@ final class FunctionTable {
         }
     }
 
-    /** What {@link #succeeds} tries. */
+    /** A conversion for {@link #succeeds}. */
     interface Attempt {
         Object run() throws CelEvaluationException;
     }
 
-    /** The failure of a function. */
+    /** Creates the evaluation error of a function. */
     static CelEvaluationException failure(String message, Object... arguments) {
         return new CelEvaluationException(
                 arguments.length == 0 ? message : message + ": " + Arrays.toString(arguments));

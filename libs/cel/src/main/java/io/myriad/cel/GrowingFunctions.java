@@ -15,7 +15,7 @@ import dev.cel.runtime.CelEvaluationException;
  * limit of an evaluation, before it can exhaust the memory.
  */
 final class GrowingFunctions {
-    /** Putting together a longer text costs more than an evaluation may. */
+    /** Maximum length of a result. Building a longer string would exceed the per-call cost limit. */
     static final int MAX_CHARACTERS = (int) (CostBudget.OF_CALL / (2 * CostTracker.TRAVERSAL));
     private static final long MAX_ELEMENTS = CostBudget.OF_CALL;
 
@@ -43,7 +43,7 @@ final class GrowingFunctions {
                 List.of(List.class, Long.class), given -> flatten((List<?>) given[0], (Long) given[1]));
     }
 
-    /** Refuses a text that has become too long. */
+    /** Throws if a result exceeds {@link #MAX_CHARACTERS}. */
     static void check(CharSequence text) {
         if (text.length() > MAX_CHARACTERS) {
             throw new CostBudget.ExceededException();
@@ -63,7 +63,7 @@ final class GrowingFunctions {
             check(out);
             from = at + old.length();
             left--;
-            if (old.isEmpty()) { // before each character, and at the end
+            if (old.isEmpty()) { // an empty string matches before each character and at the end
                 if (from == text.length()) {
                     break;
                 }

@@ -10,7 +10,9 @@ final class Identifiers {
 
     private Identifiers() {}
 
-    /** Whether a field may also be written by its plain name, {@code self.namespace}: there it cannot be mistaken. */
+    /**
+     * Whether a field named like a reserved word can also be selected without escaping, as in {@code self.namespace}.
+     */
     static boolean isPlainToo(String name) {
         return switch (name) {
             case "true", "false", "null", "in" -> false;
@@ -18,7 +20,7 @@ final class Identifiers {
         };
     }
 
-    /** The name as an identifier, or empty when it cannot be one. */
+    /** Escapes a field name to a CEL identifier; returns an empty string if that is not possible. */
     static String escape(String name) {
         if (KEYWORDS.contains(name)) {
             return "__" + name + "__";

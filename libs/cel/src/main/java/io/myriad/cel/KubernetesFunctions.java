@@ -115,7 +115,7 @@ final class KubernetesFunctions {
         return best;
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the checker has seen that the elements are of one type
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the type checker has verified that all elements have the same type
     static int compare(Object one, Object other) throws CelEvaluationException {
         if (one instanceof Comparable comparable && one.getClass() == other.getClass()) {
             return comparable.compareTo(other);
@@ -190,7 +190,7 @@ final class KubernetesFunctions {
         return url;
     }
 
-    /** As upstream, leaves out what is malformed. */
+    /** Parses the query parameters. As in upstream, malformed ones are skipped. */
     private static Map<String, List<String>> query(Url url) {
         Map<String, List<String>> query = new LinkedHashMap<>();
         for (String pair : url.query().split("&")) {

@@ -15,10 +15,10 @@ import io.myriad.api.custom.Formats;
 import io.myriad.api.value.Names;
 
 /**
- * A format that texts are checked against: {@code format.dns1123Label().validate(self.name)} has a value, the errors, when
- * the text does not have it.
+ * A named string format. {@code format.dns1123Label().validate(self.name)} returns an optional list of errors, which is
+ * empty for a valid string.
  *
- * @param patternLength how long a pattern for it is, from which the cost of a check follows
+ * @param patternLength the length of an equivalent regular expression, which determines the cost of a check
  */
 record NamedFormat(String name, int patternLength, Function<String, List<String>> errors) {
     private static final CelType TYPE = FunctionTable.type("kubernetes.NamedFormat");
@@ -39,7 +39,7 @@ record NamedFormat(String name, int patternLength, Function<String, List<String>
         return all;
     }
 
-    /** A format of names, and that of the beginnings from which names are generated. */
+    /** Registers a name format and its prefix variant for {@code generateName}. */
     private static void names(Map<String, NamedFormat> all, String name, int patternLength,
             Function<String, List<String>> errors) {
         add(all, name, patternLength, errors);

@@ -19,10 +19,10 @@ final class NetworkFunctions {
     private NetworkFunctions() {}
 
     /**
-     * A range of addresses.
+     * A CIDR value.
      *
-     * @param address any address in it
-     * @param bits how many leading bits are the same for all
+     * @param address any address in the range
+     * @param bits the prefix length
      */
     private record Range(InetAddress address, int bits) {
         boolean contains(InetAddress other) {
@@ -98,7 +98,7 @@ final class NetworkFunctions {
         return outer.bits() <= inner.bits() && outer.contains(inner.address());
     }
 
-    /** Parses an address; nothing is ever looked up by name. */
+    /** Parses an IP address literal, without any DNS lookup. */
     private static InetAddress ip(String text) throws CelEvaluationException {
         boolean plain = !text.isEmpty()
                 && text.chars().allMatch(c -> Character.digit(c, 16) >= 0 || c == ':' || c == '.');
@@ -110,7 +110,7 @@ final class NetworkFunctions {
                     return address;
                 }
             } catch (IllegalArgumentException none) {
-                // Said below.
+                // Reported below.
             }
         }
         throw FunctionTable.failure("IP Address \"" + text + "\" parse error during conversion from string");
@@ -140,7 +140,7 @@ final class NetworkFunctions {
         return address.getAddress().length == 4 ? address.getHostAddress() : canonical(address);
     }
 
-    /** RFC 5952: lower case, and the longest run of zeros left out. */
+    /** Formats an address canonically. IPv6 is in lower case, with the longest run of zeros compressed (RFC 5952). */
     private static String canonical(InetAddress address) {
         byte[] bytes = address.getAddress();
         int[] groups = new int[8];

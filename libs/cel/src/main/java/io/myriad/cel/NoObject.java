@@ -7,15 +7,15 @@ import java.util.Set;
 import dev.cel.common.values.NullValue;
 
 /**
- * {@code null} in place of an object, such as the new one of a deletion. Unlike {@link NullValue} it can be asked for
- * fields: in Go's implementation it has none, and {@code has(object.metadata)} is false.
+ * The {@code null} of an absent object, such as {@code object} in a DELETE request. Unlike {@link NullValue} it
+ * supports presence tests: as in cel-go, {@code has(object.metadata)} is false.
  */
 final class NoObject extends AbstractMap<String, Object> {
     static final NoObject INSTANCE = new NoObject();
 
     private NoObject() {}
 
-    /** A value as the language's own {@code null} where it is this one. */
+    /** Converts this marker to CEL's {@code null}, and returns other values unchanged. */
     static Object plain(Object value) {
         return value == INSTANCE ? NullValue.NULL_VALUE : value;
     }

@@ -14,8 +14,8 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
 
 /**
- * What mutations are written with: {@code Object{spec: Object.spec{replicas: 1}}}, whose types are named after the path to
- * them and may have any field, and {@code JSONPatch{op: "add", path: "/a", value: 1}}.
+ * The types of mutation expressions: {@code Object{spec: Object.spec{replicas: 1}}}, whose types are named after their
+ * field path and may have any field, and {@code JSONPatch{op: "add", path: "/a", value: 1}}.
  */
 final class PatchTypes implements CelTypeProvider {
     static final String OBJECT = "Object";
@@ -26,7 +26,10 @@ final class PatchTypes implements CelTypeProvider {
 
     private final ImmutableSet<String> fields;
 
-    /** @param expression tells which fields objects have to have: a structure has to know them all */
+    /**
+     * @param expression the source text. Every identifier in it is declared as a field, because struct types must list
+     *         their fields
+     */
     PatchTypes(String expression) {
         ImmutableSet.Builder<String> names = ImmutableSet.builder();
         Matcher matcher = NAME.matcher(expression);

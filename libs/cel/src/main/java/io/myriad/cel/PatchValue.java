@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Timestamps;
 
 /** A value of one of the {@link PatchTypes}. Immutable. */
-@SuppressWarnings("Immutable") // values of the language are
+@SuppressWarnings("Immutable") // CEL values are immutable
 /** An object in a mutation expression. */
 final class PatchValue extends StructValue<String, PatchValue> {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -72,9 +72,9 @@ final class PatchValue extends StructValue<String, PatchValue> {
     }
 
     /**
-     * The value as JSON.
+     * Converts a CEL value to JSON.
      *
-     * @throws IllegalStateException when an object in it has a type that is not named after the path to it
+     * @throws IllegalStateException if the type name of a nested object does not match its path
      */
     static JsonNode json(Object value) {
         return json(value, value instanceof PatchValue object ? object.type : "");
@@ -112,7 +112,7 @@ final class PatchValue extends StructValue<String, PatchValue> {
                     + path + "\", which matches field name path from root Object type");
         }
         ObjectNode made = NODES.objectNode();
-        boolean operation = type.equals(PatchTypes.OPERATION); // whose value may be an object of any place
+        boolean operation = type.equals(PatchTypes.OPERATION); // its value may be an object of any path
         fields.forEach((name, value) -> made.set(name,
                 operation ? json(value) : json(value, path.isEmpty() ? "" : path + "." + name)));
         return made;

@@ -27,8 +27,8 @@ final class PatchValues extends BaseProtoMessageValueProvider {
         };
     }
 
-    /** A map as something that has fields. */
-    @SuppressWarnings("Immutable") // values of the language are
+    /** Adapts a map to field selection. */
+    @SuppressWarnings("Immutable") // CEL values are immutable
     private static final class Fields extends CelValue implements SelectableValue<String> {
         private final Map<?, ?> map;
 

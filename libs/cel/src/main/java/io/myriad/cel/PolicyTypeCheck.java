@@ -8,19 +8,19 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.custom.Structural;
 
-/** Checks the expressions of an admission policy against the schema of a kind of objects that it is about. */
+/** Type-checks the expressions of an admission policy against the schema of one matched kind. */
 public final class PolicyTypeCheck {
-    /** The library lists the overloads that there are, cel-go does not. */
+    /** The list of candidate overloads, which cel-java adds to its errors and cel-go does not. */
     private static final Pattern CANDIDATES = Pattern.compile("(?m) \\(candidates: .*\\)$");
 
     private final ExpressionScope scope;
 
     /**
-     * Prepares the check.
+     * Creates a type checker.
      *
      * @param policy the policy's {@code spec}
-     * @param object the schema of the objects
-     * @param parameters the schema of the parameters; null if there are none, or it is not known
+     * @param object the schema of the matched kind
+     * @param parameters the schema of the params; null if there are none or it is unknown
      */
     public PolicyTypeCheck(JsonNode policy, Structural object, @Nullable Structural parameters) {
         ExpressionScope all = ExpressionScope.ofTypedWrite(object, policy.path("paramKind").isObject(), parameters)
@@ -32,7 +32,7 @@ public final class PolicyTypeCheck {
         this.scope = all;
     }
 
-    /** What is wrong with an expression, with the place in it; empty if nothing is. */
+    /** Returns the type errors of an expression with their positions, or an empty string. */
     public String problem(String expression) {
         try {
             Environment.check(scope.compiler(null), expression);

@@ -41,7 +41,7 @@ final class Program {
         return calls.length;
     }
 
-    /** The call that is made once this subexpression has been evaluated, or null. */
+    /** Returns the call that runs right after this subexpression has been evaluated, or null. */
     @Nullable
     CelExpr callAfter(CelExpr argument) {
         return calls[(int) argument.id()];

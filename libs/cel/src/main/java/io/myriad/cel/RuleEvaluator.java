@@ -9,13 +9,13 @@ import io.myriad.api.FieldError;
 
 /** Evaluates the {@code x-kubernetes-validations} of a schema. Thread-safe. */
 public interface RuleEvaluator {
-    /** No rules. */
+    /** The evaluator of a schema without rules. */
     RuleEvaluator NONE = (object, old) -> List.of();
 
     /**
-     * Which rules an object violates.
+     * Returns the rule violations of an object.
      *
-     * @param old the object that it replaces, or null for a new one
+     * @param old the old object of an update, or null on create
      */
     List<FieldError> check(ObjectNode object, @Nullable ObjectNode old);
 }

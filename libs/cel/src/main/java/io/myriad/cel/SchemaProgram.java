@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.custom.Structural;
 
 /**
- * The compiled rules of a schema and of the schemas below that have any.
+ * The compiled rules of a schema and of those nested schemas that have rules.
  *
  * @param schema the schema
  * @param rules its own rules
- * @param properties those of fields
- * @param items those of elements, or null
- * @param additional those of fields without a schema of their own, or null
+ * @param properties the programs of its properties
+ * @param items the program of its array items, or null
+ * @param additional the program of its {@code additionalProperties}, or null
  */
 record SchemaProgram(Structural schema, List<CompiledRule> rules, Map<String, SchemaProgram> properties,
         @Nullable SchemaProgram items, @Nullable SchemaProgram additional) {
 
-    /** Compiles a schema; null when there is nothing to evaluate. */
+    /** Compiles a schema; returns null if it has no rules to evaluate. */
     static @Nullable SchemaProgram compile(@Nullable Structural schema) {
         if (schema == null || !schema.hasRules()) {
             return null;

@@ -18,12 +18,12 @@ final class SchemaSizes {
 
     private SchemaSizes() {}
 
-    /** How often a value of a schema fits into a request. */
+    /** Returns the maximum number of values of a schema that fit into a request. */
     static double occurrences(Structural schema) {
         return REQUEST_BYTES / (smallest(schema) + 1);
     }
 
-    /** The most elements or characters of what a path leads to, or null when the schema does not say. */
+    /** Returns the range of the element or character count of the value at a path, or null if it is unknown. */
     static @Nullable Extent at(Structural root, List<String> path) {
         Structural schema = root;
         for (String step : path) {
@@ -92,7 +92,7 @@ final class SchemaSizes {
         return chosen ? longest : REQUEST_BYTES - 2;
     }
 
-    /** The bytes of the shortest value in JSON. */
+    /** Returns the size of the smallest valid value in JSON. */
     private static long smallest(Structural schema) {
         if (schema.intOrString()) {
             return 1;

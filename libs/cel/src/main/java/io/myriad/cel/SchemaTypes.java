@@ -18,22 +18,24 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.custom.Structural;
 
 /**
- * The types that expressions see: structures for objects with named fields, maps for others. What a schema says nothing
- * of has no type, and expressions cannot name it.
+ * Derives CEL types from schemas: structs for objects with properties, and maps for other objects. Fields that the
+ * schema does not specify have no type and are not accessible to expressions.
  */
-@SuppressWarnings("Immutable") // filled before a compiler gets it
+@SuppressWarnings("Immutable") // not modified after it is passed to a compiler
 final class SchemaTypes implements CelTypeProvider {
     private static final String PREFIX = "schema.object";
 
     private final Map<String, CelType> types = new LinkedHashMap<>();
     private final boolean unknown;
 
-    /** @param unknown whether expressions can name what has no type all the same */
+    /** @param unknown whether fields without a type are accessible too, as dynamically typed values */
     SchemaTypes(boolean unknown) {
         this.unknown = unknown;
     }
 
-    /** The type of values of a schema, or null if it has none; structures that it needs are added to this provider. */
+    /**
+     * Returns the CEL type of a schema, or null if it has none. Nested struct types are registered in this provider.
+     */
     @Nullable
     CelType of(Structural schema) {
         if (schema.intOrString()) {

@@ -26,9 +26,9 @@ final class SchemaValues {
     private SchemaValues() {}
 
     /**
-     * The value of JSON.
+     * Converts a JSON value to a CEL value.
      *
-     * @param schema the schema that gives it its type, or null for what has none
+     * @param schema the value's schema, or null if it is untyped
      */
     static Object of(JsonNode value, @Nullable Structural schema) {
         return switch (value.getNodeType()) {
@@ -52,7 +52,7 @@ final class SchemaValues {
         };
     }
 
-    /** A field's name in the maps that objects become. */
+    /** Returns the key of a field in the map that represents its object. */
     private static String field(String name) {
         String identifier = Identifiers.escape(name);
         return identifier.isEmpty() ? name : identifier;
@@ -101,7 +101,7 @@ final class SchemaValues {
                 default -> text;
             };
         } catch (DateTimeException | IllegalArgumentException | NoSuchElementException malformed) {
-            // The format is checked elsewhere; a rule over such a value fails with the wrong type.
+            // Schema validation reports the invalid format; a rule that uses the value fails with a type error.
             return text;
         }
     }

@@ -17,11 +17,11 @@ public final class SelectableDevice {
     }
 
     /**
-     * Reads a device.
+     * Converts a device.
      *
-     * @param driver its driver, the domain of attributes and capacities that name none
+     * @param driver the driver name, which is the default domain of attributes and capacities
      * @param device an element of {@code spec.devices} in {@code resource.k8s.io/v1}
-     * @throws IllegalArgumentException when an attribute has no known type, or is no version
+     * @throws IllegalArgumentException if an attribute has an unknown type or an invalid version
      */
     public static SelectableDevice of(String driver, JsonNode device) {
         Domains attributes = new Domains();
@@ -59,7 +59,7 @@ public final class SelectableDevice {
         return variables;
     }
 
-    /** Values by domain and name. To look up a domain that is not there gives an empty one. */
+    /** Attributes or capacities by domain and name. Looking up an unknown domain returns an empty map. */
     static final class Domains extends HashMap<String, Map<String, Object>> {
         private static final long serialVersionUID = 1;
 

@@ -10,9 +10,9 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 
 /**
- * A version as semver.org defines it. The build takes no part in comparisons.
+ * A semantic version as defined by semver.org. Build metadata is ignored in comparisons.
  *
- * @param preRelease the identifiers after the hyphen; none for a release
+ * @param preRelease the identifiers after the hyphen; empty for a release
  */
 record SemanticVersion(long major, long minor, long patch, List<String> preRelease)
         implements
@@ -22,7 +22,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
     private static final String IDENTIFIER = "(?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)";
     private static final Pattern FORM = Pattern.compile(NUMBER + "\\." + NUMBER + "\\." + NUMBER + "(?:-(" + IDENTIFIER
             + "(?:\\." + IDENTIFIER + ")*+))?(?:\\+[0-9a-zA-Z-]+(?:\\.[0-9a-zA-Z-]+)*+)?");
-    /** Longer texts are no versions; the pattern need not look at them. */
+    /** Longer strings are rejected without matching the pattern. */
     private static final int MAX_CHARACTERS = 4096;
 
     static void addTo(FunctionTable table) {
@@ -65,13 +65,15 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
                         Long.parseUnsignedLong(parts.group(2)), Long.parseUnsignedLong(parts.group(3)),
                         pre == null ? List.of() : List.of(pre.split("\\.")));
             } catch (NumberFormatException tooLarge) {
-                // Said below.
+                // Reported below.
             }
         }
         throw FunctionTable.failure("\"" + text + "\" is not a semantic version such as 1.2.3");
     }
 
-    /** Without a leading v and leading zeros, and with all three numbers. */
+    /**
+     * Normalizes a version: removes a leading {@code v} and leading zeros, and adds a missing minor or patch number.
+     */
     private static String normal(String text) throws CelEvaluationException {
         String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {
@@ -101,7 +103,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
         return Integer.compare(preRelease.size(), other.preRelease.size());
     }
 
-    /** Numbers come before words. */
+    /** Compares pre-release identifiers. Numeric ones sort before alphanumeric ones. */
     private static int compare(String one, String other) {
         boolean isNumber = one.chars().allMatch(c -> c >= '0' && c <= '9');
         boolean otherIsNumber = other.chars().allMatch(c -> c >= '0' && c <= '9');

@@ -15,18 +15,20 @@ import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 
 /**
- * {@code list.sortBy(x, x.name)}. The library's own macro gives its result the type of a list of pairs, which nothing
- * compares to.
+ * The macro {@code list.sortBy(x, x.name)}. It replaces cel-java's, which types its result as a list of pairs, so that
+ * comparing the result fails type checking.
  */
 final class SortBy {
-    /** Takes the elements, and the key of each. */
+    /** The internal function that takes the elements and their sort keys. */
     static final String FUNCTION = "lists.@sortByAssociatedKeys";
     static final CelMacro MACRO = CelMacro.newReceiverMacro("sortBy", 2, SortBy::expand);
     private static final String LIST = "@__sortBy_input__";
 
     private SortBy() {}
 
-    /** Names the list, which is needed twice, and maps its elements to their keys. */
+    /**
+     * Expands the macro: binds the list, which is used twice, to a variable, and maps its elements to their sort keys.
+     */
     private static Optional<CelExpr> expand(CelMacroExprFactory factory, CelExpr target,
             ImmutableList<CelExpr> arguments) {
         return CelStandardMacro.MAP.getDefinition().getExpander()
@@ -45,7 +47,7 @@ final class SortBy {
 
     private static List<Object> sorted(List<?> elements, List<?> keys) throws CelEvaluationException {
         for (int i = 1; i < keys.size(); i++) {
-            KubernetesFunctions.compare(keys.get(0), keys.get(i)); // fails unless all are of one type that has an order
+            KubernetesFunctions.compare(keys.get(0), keys.get(i)); // throws unless all keys have the same comparable type
         }
         List<Object> sorted = new ArrayList<>(elements.size());
         IntStream.range(0, elements.size()).boxed().sorted((one, other) -> order(keys.get(one), keys.get(other)))
@@ -53,7 +55,7 @@ final class SortBy {
         return sorted;
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // seen before
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the caller has checked that the keys are comparable
     private static int order(Object one, Object other) {
         return ((Comparable) one).compareTo(other);
     }

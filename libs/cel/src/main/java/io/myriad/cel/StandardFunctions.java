@@ -15,11 +15,14 @@ import dev.cel.runtime.standard.StringFunction.StringOverload;
 
 import io.myriad.api.value.GoDuration;
 
-/** The language's own functions, with those replaced that differ for Kubernetes' lists and devices, or between Java and Go. */
+/**
+ * CEL's standard functions, with replacements for those that differ for Kubernetes' lists and devices, or between
+ * cel-java and cel-go.
+ */
 final class StandardFunctions {
     private StandardFunctions() {}
 
-    /** All functions but those in {@link #replacements}. */
+    /** Returns the standard functions except those in {@link #replacements}. */
     static CelStandardFunctions unchanged() {
         return CelStandardFunctions.newBuilder().filterFunctions((function, overload) -> switch (function) {
             case EQUALS, NOT_EQUALS, MATCHES -> false;

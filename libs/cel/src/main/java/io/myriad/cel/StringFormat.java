@@ -24,10 +24,13 @@ import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelEvaluationException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code '%s has %d'.format([name, count])}, with the clauses and texts of the string library's version 2. */
+/**
+ * Implements {@code '%s has %d'.format([name, count])}, with the clauses and messages of version 2 of the strings
+ * extension.
+ */
 final class StringFormat {
     private static final int STANDARD_PRECISION = 6;
-    /** More digits than any double has; a precision beyond it would only fill memory. */
+    /** Maximum precision. No double has more digits, so a higher one would only waste memory. */
     private static final int MAX_PRECISION = 1_100;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
@@ -44,7 +47,7 @@ final class StringFormat {
         return new StringFormat(pattern, arguments).run();
     }
 
-    /** What is wrong with a format and the types of its arguments, or empty. */
+    /** Validates a format string against the types of its arguments; returns the error, or an empty string. */
     static String problem(String pattern, List<CelKind> arguments) {
         int next = 0;
         for (int i = 0; i < pattern.length(); i++) {
@@ -81,7 +84,7 @@ final class StringFormat {
                 : "too many arguments supplied to string.format (expected " + next + ", got " + arguments.size() + ")";
     }
 
-    /** The types that a clause takes; none for any, null when there is no such clause. */
+    /** Returns the argument types that a clause accepts: empty for any type, null for an unknown clause. */
     private static @Nullable Set<CelKind> allowed(char clause) {
         return switch (clause) {
             case 's' -> Set.of();
@@ -247,7 +250,7 @@ final class StringFormat {
         return "{" + String.join(", ", parts) + "}";
     }
 
-    /** A value inside a list or a map, as an expression would write it. */
+    /** Formats a list element or map entry as a CEL literal. */
     private static String literal(Object value) throws CelEvaluationException {
         return switch (value) {
             case String text -> quoted(text);

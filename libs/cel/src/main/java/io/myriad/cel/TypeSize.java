@@ -6,11 +6,11 @@ import java.util.Map;
 import dev.cel.common.ast.CelExpr;
 
 /**
- * Estimates the size of the largest type in a parsed expression. The type checker has no limit, and each
- * {@code map(x, {x: x})} doubles a type, so that a short expression could fill the heap before it has a cost.
+ * Estimates the size of the largest type in a parsed expression. The type checker has no limit, and each {@code map(x,
+ * {x: x})} doubles a type, so a short expression could exhaust the heap before its cost is estimated.
  */
 final class TypeSize {
-    /** The parts of one type: {@code map(string, list(int))} has four. */
+    /** Maximum number of nodes in a type; {@code map(string, list(int))} has four. */
     static final int MAX_PARTS = 256;
 
     private final Map<String, Integer> variables = new HashMap<>();

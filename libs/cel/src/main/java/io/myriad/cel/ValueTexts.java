@@ -4,15 +4,18 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Texts of values as the language's implementation in Go writes them. */
+/** Converts values to strings as cel-go does. */
 final class ValueTexts {
-    /** Numbers with more digits before the point have an exponent, and so have those with more zeros after it. */
+    /**
+     * Numbers with more integer digits than this, or more than {@link #MAX_ZEROS} leading zeros in the fraction, get an
+     * exponent.
+     */
     private static final int MAX_WHOLE_DIGITS = 6;
     private static final int MAX_ZEROS = 3;
 
     private ValueTexts() {}
 
-    /** The fewest digits that mean this number: {@code 1}, {@code 0.25}, {@code 1e+06}. */
+    /** Formats a double with the fewest digits that identify it: {@code 1}, {@code 0.25}, {@code 1e+06}. */
     static String of(double number) {
         if (Double.isNaN(number)) {
             return "NaN";
@@ -33,13 +36,13 @@ final class ValueTexts {
                 + (power < 10 ? "0" : "") + power;
     }
 
-    /** As many digits of a second as there are, where Java writes three, six or nine. */
+    /** Formats a timestamp without trailing zeros in the fraction; Java would pad it to three, six or nine digits. */
     static String of(Instant time) {
         String text = time.toString();
         return text.indexOf('.') < 0 ? text : text.replaceFirst("0+Z$", "Z");
     }
 
-    /** Seconds with a fraction. */
+    /** Formats a duration as fractional seconds. */
     static String of(Duration duration) {
         BigDecimal seconds = BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9));
         return seconds.signum() == 0 ? "0s" : seconds.stripTrailingZeros().toPlainString() + "s";

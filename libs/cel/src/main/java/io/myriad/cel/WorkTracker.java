@@ -14,17 +14,21 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.regex.RegexSession;
 
 /**
- * Limits the time and memory of one evaluation where upstream's cost does not: that cost ignores constants, the depth of
- * values, the size of compiled patterns, and the results of several functions. Work is counted in steps of about 10 ns.
+ * Limits the time and memory of one evaluation where upstream's cost does not: that cost ignores constants, the depth
+ * of values, the size of compiled patterns, and the results of several functions. Work is counted in steps of about 10
+ * ns.
  */
 final class WorkTracker {
     /** The tracker of the evaluation that the calling thread runs. */
     static final ScopedValue<WorkTracker> CURRENT = ScopedValue.newInstance();
 
-    /** For each string of a list that a function creates. */
+    /** Steps charged for each string in a list that a function creates. */
     static final int STEPS_PER_SUBSTRING = 100;
     private static final int STEPS_PER_EXPRESSION = 10;
-    /** The library reports failures with exceptions, which {@code ||} and {@code &&} may discard. */
+    /**
+     * Steps charged for an evaluation error. cel-java reports errors with exceptions, which {@code ||} and {@code &&}
+     * may discard.
+     */
     private static final int STEPS_PER_FAILURE = 2_000;
     private static final int STEPS_PER_VALUE = 4;
     private static final int STEPS_PER_CREATED_CHARACTER = 4;
@@ -85,7 +89,7 @@ final class WorkTracker {
         }
     }
 
-    /** Charges a call before it is made. A target is the first of the arguments. */
+    /** Charges a call before it runs. The target of a member call is the first argument. */
     void calling(CelExpr.CelCall call, IntFunction<@Nullable Object> arguments) {
         Object first = arguments.apply(0);
         Object second = arguments.apply(1);
@@ -145,7 +149,7 @@ final class WorkTracker {
         return count;
     }
 
-    /** Charges visiting everything in a value a number of times. */
+    /** Charges for traversing a value recursively, the given number of times. */
     void traverse(@Nullable Object value, long times) {
         values = 0;
         characters = 0;

@@ -40,23 +40,22 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A certificate authority that signs certificates for TLS servers and clients. Every key is ECDSA on P-256, every signature SHA-256: what all
- * Kubernetes clients accept and what is made in about a millisecond.
+ * A certificate authority that signs certificates for TLS servers and clients. Generated keys are ECDSA P-256 and
+ * signatures use SHA-256, which all Kubernetes clients accept and which takes about a millisecond.
  *
- * <p>
- * The authority itself is valid for ten years, what it signs for one, never longer than the authority. Both begin a day in the past, so that a peer whose
- * clock is behind accepts them, and that they are good when a clock that was ahead, or in another time zone, has been set right.
+ * <p>The CA certificate is valid for ten years, and issued certificates for one year, but never longer than the CA.
+ * Both are backdated by a day, so that they are accepted by peers whose clock is behind, and after a clock that was
+ * ahead has been corrected.
  *
- * <p>
- * BouncyCastle encodes the certificates; the JDK's own provider makes keys and signatures. Instances may be shared between threads.
+ * <p>BouncyCastle encodes the certificates; the JDK's provider generates keys and signatures. Thread-safe.
  */
 public final class CertificateAuthority {
-    /** How long an authority is valid. */
+    /** Validity period of a CA certificate. */
     static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
-    /** How long an issued certificate is valid. */
+    /** Validity period of an issued certificate. */
     static final Duration LEAF_VALIDITY = Duration.ofDays(365);
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
-    /** RFC 5280 allows 20 octets; 16 random ones never collide. */
+    /** RFC 5280 allows 20 octets; 16 random ones make collisions negligible. */
     private static final int SERIAL_NUMBER_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -69,12 +68,10 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Makes a new, self-signed authority.
+     * Creates a self-signed CA.
      *
-     * @param commonName
-     *            its subject's common name, such as {@code myriad-ca}
-     * @param clock
-     *            the time that validity is counted from
+     * @param commonName the subject's common name, such as {@code myriad-ca}
+     * @param clock provides the start of validity periods
      */
     public static CertificateAuthority create(String commonName, InstantSource clock) {
         KeyPair keys = KeyPairs.generate();
@@ -87,7 +84,7 @@ public final class CertificateAuthority {
             builder.addExtension(Extension.keyUsage, true,
                     new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment | KeyUsage.keyCertSign));
             builder.addExtension(Extension.subjectKeyIdentifier, false, keyIdentifier(keys.getPublic()));
-            // Go's TLS stack takes names from here alone, never from the common name.
+            // Go's TLS stack verifies hostnames only against subject alternative names, never against the common name.
             builder.addExtension(Extension.subjectAlternativeName, false,
                     new GeneralNames(new GeneralName(GeneralName.dNSName, commonName)));
         } catch (IOException e) {
@@ -97,10 +94,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * A certificate for a server and client that no authority knows: peers trust it for itself, or not at all.
+     * Creates a self-signed certificate for both server and client authentication. Peers must trust it directly.
      *
-     * @param hosts
-     *            the DNS names and IP addresses (as literals) of the server
+     * @param hosts the DNS names and IP address literals of the server
      */
     public static Credential selfSigned(String commonName, List<String> hosts, Duration validity, InstantSource clock) {
         KeyPair keys = KeyPairs.generate();
@@ -109,7 +105,7 @@ public final class CertificateAuthority {
         X509v3CertificateBuilder builder = builder(name, name, now.minus(CLOCK_SKEW), now.plus(validity),
                 keys.getPublic());
         try {
-            // Go's TLS stack takes a certificate that signed itself for an authority only if it is one.
+            // Go's TLS stack accepts a self-signed certificate as a trust root only if it is marked as a CA.
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
             addUse(builder, hosts, KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
         } catch (IOException e) {
@@ -119,10 +115,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * An authority whose key and certificate were made before.
+     * Returns the CA for an existing key and certificate.
      *
-     * @throws IllegalArgumentException
-     *             if the certificate may not sign others
+     * @throws IllegalArgumentException if the certificate is not a CA certificate
      */
     public static CertificateAuthority of(Credential credential, InstantSource clock) {
         if (credential.certificate().getBasicConstraints() < 0) {
@@ -138,24 +133,20 @@ public final class CertificateAuthority {
     }
 
     /**
-     * A certificate for a TLS server.
+     * Issues a TLS server certificate.
      *
-     * @param commonName
-     *            the subject's common name; clients do not look at it
-     * @param hosts
-     *            the DNS names and IP addresses (as literals) under which clients reach the server
+     * @param commonName the subject's common name, which clients ignore
+     * @param hosts the DNS names and IP address literals of the server
      */
     public Credential issueServer(String commonName, List<String> hosts) {
         return issue(KeyPairs.generate(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth);
     }
 
     /**
-     * A certificate for a member of a group whose members are each other's servers and clients, such as a store's peers.
+     * Issues a certificate for both server and client authentication, such as for the peers of a store.
      *
-     * @param commonName
-     *            the subject's common name
-     * @param hosts
-     *            the DNS names and IP addresses (as literals) of the member
+     * @param commonName the subject's common name
+     * @param hosts the DNS names and IP address literals of the peer
      */
     public Credential issuePeer(String commonName, List<String> hosts) {
         return issue(KeyPairs.generate(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth,
@@ -163,27 +154,22 @@ public final class CertificateAuthority {
     }
 
     /**
-     * A certificate for a client.
+     * Issues a TLS client certificate.
      *
-     * @param commonName
-     *            the user's name, as the API server understands it
-     * @param organizations
-     *            the user's groups
+     * @param commonName the user name for the API server
+     * @param organizations the user's groups
      */
     public Credential issueClient(String commonName, List<String> organizations) {
         return issue(KeyPairs.generate(), name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
     }
 
     /**
-     * A certificate for a person's kubeconfig, which programs of any kind read. Its key should be RSA: some clients take
-     * every key in a kubeconfig for one unless they are told otherwise.
+     * Issues a client certificate for a user's kubeconfig. The key should be RSA, because some clients assume by
+     * default that keys in a kubeconfig are.
      *
-     * @param keys
-     *            the person's keys
-     * @param commonName
-     *            the user's name, as the API server understands it
-     * @param organizations
-     *            the user's groups
+     * @param keys the user's key pair
+     * @param commonName the user name for the API server
+     * @param organizations the user's groups
      */
     public Credential issueUser(KeyPair keys, String commonName, List<String> organizations) {
         return issue(keys, name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
@@ -244,7 +230,7 @@ public final class CertificateAuthority {
         return name.addRDN(BCStyle.CN, commonName).build();
     }
 
-    /** Whether a certificate is good for all these DNS names and IP addresses (as literals). */
+    /** Whether a certificate's subject alternative names include all these DNS names and IP address literals. */
     public static boolean names(X509Certificate certificate, List<String> hosts) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
@@ -263,7 +249,7 @@ public final class CertificateAuthority {
                 .orElseGet(() -> new GeneralName(GeneralName.dNSName, host));
     }
 
-    /** An IP address as Java writes it; empty for a name. */
+    /** Normalizes an IP address literal to Java's format; empty for a DNS name. */
     private static Optional<String> literal(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host).getHostAddress());
@@ -272,7 +258,10 @@ public final class CertificateAuthority {
         }
     }
 
-    /** RFC 5280, 4.2.1.2, method 1: SHA-1 over the bits of the public key; it names a key and protects nothing. */
+    /**
+     * Computes the subject key identifier: SHA-1 of the public key (RFC 5280, 4.2.1.2, method 1). The hash is not
+     * security-relevant.
+     */
     private static SubjectKeyIdentifier keyIdentifier(PublicKey key) {
         try {
             byte[] bits = SubjectPublicKeyInfo.getInstance(key.getEncoded()).getPublicKeyData().getBytes();

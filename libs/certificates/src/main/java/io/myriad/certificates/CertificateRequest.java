@@ -24,7 +24,7 @@ import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
 
-/** A request for a certificate, PKCS #10. */
+/** A PKCS #10 certificate signing request. */
 public final class CertificateRequest {
     private static final Set<ASN1ObjectIdentifier> INSECURE = Set.of(PKCSObjectIdentifiers.md2WithRSAEncryption,
             PKCSObjectIdentifiers.md5WithRSAEncryption);
@@ -42,9 +42,9 @@ public final class CertificateRequest {
     }
 
     /**
-     * Reads PEM.
+     * Parses a PEM-encoded request.
      *
-     * @throws GeneralSecurityException if it is something else, or damaged
+     * @throws GeneralSecurityException if it is not a valid request
      */
     public static CertificateRequest parse(String pem) throws GeneralSecurityException {
         try (PEMParser parser = new PEMParser(new StringReader(pem))) {
@@ -58,9 +58,9 @@ public final class CertificateRequest {
     }
 
     /**
-     * Reads DER.
+     * Parses a DER-encoded request.
      *
-     * @throws GeneralSecurityException if it is something else, or damaged
+     * @throws GeneralSecurityException if it is not a valid request
      */
     public static CertificateRequest parse(byte[] der) throws GeneralSecurityException {
         try {
@@ -70,7 +70,7 @@ public final class CertificateRequest {
         }
     }
 
-    /** Whether both have the same content. */
+    /** Whether another request has the same content. */
     public boolean isSame(CertificateRequest other) {
         return request.equals(other.request);
     }
@@ -80,7 +80,7 @@ public final class CertificateRequest {
         return request.getSubjectPublicKeyInfo();
     }
 
-    /** The subject's common name; the last one if it has several, empty without. */
+    /** Returns the subject's common name: the last one if there are several, or empty if there is none. */
     public String commonName() {
         List<String> names = subject(BCStyle.CN);
         return names.isEmpty() ? "" : names.getLast();
@@ -91,7 +91,7 @@ public final class CertificateRequest {
         return subject(BCStyle.O);
     }
 
-    /** The subject's texts of a type. */
+    /** Returns the values of the subject's attributes of one type. */
     List<String> subject(ASN1ObjectIdentifier type) {
         List<String> values = new ArrayList<>();
         for (RDN part : request.getSubject().getRDNs()) {
@@ -120,12 +120,12 @@ public final class CertificateRequest {
         return !alternativeNames(GeneralName.uniformResourceIdentifier).isEmpty();
     }
 
-    /** The subject's other names of a kind, which is a tag of {@link GeneralName}. */
+    /** Returns the subject alternative names of one type, given as a {@link GeneralName} tag. */
     List<GeneralName> alternativeNames(int kind) {
         return alternativeNames.stream().filter(name -> name.getTagNo() == kind).toList();
     }
 
-    /** @throws GeneralSecurityException unless the request is signed with the key that it is for */
+    /** @throws GeneralSecurityException unless the request's signature matches its public key */
     public void verify() throws GeneralSecurityException {
         if (INSECURE.contains(request.getSignatureAlgorithm().getAlgorithm())) {
             throw new GeneralSecurityException("the certificate request is signed with an insecure algorithm");

@@ -35,11 +35,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Issues the certificates that others request, with the key of an authority of any common kind. They contain what
- * kube-controller-manager would put into them: the names that were requested, and none of the requested extensions.
+ * Signs certificate requests with a CA key of any common type. As with kube-controller-manager, certificates get the
+ * requested subject and alternative names, but no other requested extensions.
  */
 public final class CertificateSigner {
-    /** The parts of a subject that are taken over, in this order. */
+    /** The subject attributes that are copied from the request, in this order. */
     private static final List<ASN1ObjectIdentifier> SUBJECT = List.of(BCStyle.C, BCStyle.ST, BCStyle.L, BCStyle.STREET,
             BCStyle.POSTAL_CODE, BCStyle.O, BCStyle.OU, BCStyle.CN, BCStyle.SERIALNUMBER);
     private static final int SERIAL_NUMBER_BITS = 127;
@@ -52,9 +52,9 @@ public final class CertificateSigner {
     }
 
     /**
-     * Reads an authority from PEM files.
+     * Reads the CA certificate and key from PEM files.
      *
-     * @throws IOException if they cannot be used; the message names the file
+     * @throws IOException if they are invalid; the message names the file
      */
     public static CertificateSigner read(Path certificateFile, Path keyFile) throws IOException {
         CredentialChain authority = CredentialChain.read(certificateFile, keyFile);
@@ -65,7 +65,7 @@ public final class CertificateSigner {
         return new CertificateSigner(authority);
     }
 
-    /** When the authority's own certificate ends. */
+    /** Returns the expiry time of the CA certificate. */
     public Instant expires() {
         return authority.chain().getFirst().getNotAfter().toInstant();
     }
@@ -73,8 +73,8 @@ public final class CertificateSigner {
     /**
      * Signs a certificate for the subject of the request.
      *
-     * @param usages what it is for, in the words of the Kubernetes API, such as {@code client auth}
-     * @throws GeneralSecurityException if the request is not signed with its own key, or a usage is unknown
+     * @param usages the key usages as named in the Kubernetes API, such as {@code client auth}
+     * @throws GeneralSecurityException if the request's signature is invalid, or a usage is unknown
      */
     public X509Certificate sign(CertificateRequest request, Collection<String> usages, Instant start, Instant end)
             throws GeneralSecurityException {
@@ -108,7 +108,7 @@ public final class CertificateSigner {
         }
     }
 
-    /** All values of a type become one part of the name, as Go's TLS library writes it. */
+    /** Builds the subject. As in Go's crypto/x509, all values of one attribute type form a single multi-valued RDN. */
     private static X500Name subject(CertificateRequest request) {
         List<RDN> parts = new ArrayList<>();
         for (ASN1ObjectIdentifier type : SUBJECT) {

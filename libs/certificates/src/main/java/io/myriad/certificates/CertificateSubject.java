@@ -14,12 +14,11 @@ import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /**
- * Whom the subject of a certificate names. Every attribute counts, also where several share one part of the name ({@code
- * CN=x+O=y}).
+ * The user identity in a certificate's subject. Attributes in multi-valued RDNs ({@code CN=x+O=y}) are included.
  *
- * @param commonName the user; the last one where there are several; may be empty
+ * @param commonName the user name; the last one if there are several; may be empty
  * @param organizations the groups, in the subject's order
- * @param uid the user's uid, or empty
+ * @param uid the user's UID, or empty
  */
 public record CertificateSubject(String commonName, List<String> organizations, String uid) {
     private static final ASN1ObjectIdentifier UID = new ASN1ObjectIdentifier("1.3.6.1.4.1.57683.2");
@@ -30,9 +29,9 @@ public record CertificateSubject(String commonName, List<String> organizations, 
     }
 
     /**
-     * Reads a subject.
+     * Parses a subject.
      *
-     * @throws IllegalArgumentException when an attribute that counts is no text, or there are several uids or an empty one
+     * @throws IllegalArgumentException if a relevant attribute is not a string, or the UID is empty or repeated
      */
     public static CertificateSubject of(X500Name subject) {
         String commonName = "";

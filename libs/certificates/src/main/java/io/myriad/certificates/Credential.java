@@ -5,14 +5,7 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 
-/**
- * A private key and the certificate over its public key.
- *
- * @param privateKey
- *            the key
- * @param certificate
- *            the certificate
- */
+/** A private key and its certificate. */
 public record Credential(PrivateKey privateKey, X509Certificate certificate) {
 
     /** The certificate as PEM. */
@@ -25,23 +18,22 @@ public record Credential(PrivateKey privateKey, X509Certificate certificate) {
         return Pem.encode(privateKey);
     }
 
-    /** Writes both as PEM files, the key readable by its owner only. A reader sees the old file or the new one, never a part. */
+    /** Writes certificate and key as PEM files, replacing each atomically. Only the owner can read the key. */
     public void write(Path certificateFile, Path keyFile) throws IOException {
         Pem.writeSecret(keyFile, privateKeyPem());
         Pem.writePublic(certificateFile, certificatePem());
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Reads the files written by {@link #write}.
      *
-     * @throws IOException
-     *             if a file cannot be read or is not such a PEM file; the message names it
+     * @throws IOException if a file is unreadable or invalid; the message names it
      */
     public static Credential read(Path certificateFile, Path keyFile) throws IOException {
         return new Credential(Pem.readPrivateKey(keyFile), Pem.readCertificate(certificateFile));
     }
 
-    /** Names the subject only: a key never reaches a log. */
+    /** Shows only the subject, so that the key is never logged. */
     @Override
     public String toString() {
         return "Credential[" + certificate.getSubjectX500Principal() + "]";

@@ -7,10 +7,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A private key with the certificate over its public key and those that lead from there to an authority.
+ * A private key with its certificate and any intermediate CA certificates.
  *
  * @param privateKey the key
- * @param chain the certificates, its own first; at least one
+ * @param chain the certificates, leaf first; not empty
  */
 public record CredentialChain(PrivateKey privateKey, List<X509Certificate> chain) {
     public CredentialChain {
@@ -20,15 +20,16 @@ public record CredentialChain(PrivateKey privateKey, List<X509Certificate> chain
         }
     }
 
-    /** A credential without further certificates. */
+    /** Returns a chain without intermediate certificates. */
     public static CredentialChain of(Credential credential) {
         return new CredentialChain(credential.privateKey(), List.of(credential.certificate()));
     }
 
     /**
-     * Reads what a user brings along: PEM files of any common form.
+     * Reads user-supplied PEM files in any common format.
      *
-     * @throws IOException if a file cannot be read or holds no such thing, or they do not belong together; the message names it and shows nothing of it
+     * @throws IOException if a file is unreadable or invalid, or the key does not match the certificate. The message
+     *         names the file but never quotes its content
      */
     public static CredentialChain read(Path certificateFile, Path keyFile) throws IOException {
         PrivateKey key = PemKeys.readPrivateKey(keyFile);
@@ -40,7 +41,7 @@ public record CredentialChain(PrivateKey privateKey, List<X509Certificate> chain
         return new CredentialChain(key, chain);
     }
 
-    /** Names the subject only: a key never reaches a log. */
+    /** Shows only the subject, so that the key is never logged. */
     @Override
     public String toString() {
         return "CredentialChain[" + chain.getFirst().getSubjectX500Principal() + "]";

@@ -8,7 +8,10 @@ import io.netty.handler.ssl.SslProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What HTTP's servers and clients have in common: BoringSSL where its library loads, the JDK's engine elsewhere. */
+/**
+ * TLS settings shared by HTTP servers and clients. It uses BoringSSL if its native library loads, and the JDK's engine
+ * otherwise.
+ */
 public final class HttpTls {
     private static final Logger log = LoggerFactory.getLogger(HttpTls.class);
     private static final SslProvider PROVIDER = provider();
@@ -29,7 +32,7 @@ public final class HttpTls {
         return PROVIDER == SslProvider.OPENSSL;
     }
 
-    /** Sets the library, the versions of TLS, and HTTP/2 or else HTTP/1.1. */
+    /** Sets the TLS provider, the protocol versions, and ALPN for HTTP/2 with fallback to HTTP/1.1. */
     public static SslContextBuilder configure(SslContextBuilder builder) {
         return builder.sslProvider(PROVIDER).protocols("TLSv1.3", "TLSv1.2")
                 .applicationProtocolConfig(new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN,

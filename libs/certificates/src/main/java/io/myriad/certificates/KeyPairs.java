@@ -9,11 +9,14 @@ import java.security.Signature;
 import java.security.interfaces.RSAKey;
 import java.security.spec.ECGenParameterSpec;
 
-/** Key pairs on the curve P-256, for certificates and for the tokens of service accounts (which are then signed with ES256). */
+/**
+ * Generates key pairs for certificates and service account tokens. The default is P-256, so tokens are signed with
+ * ES256.
+ */
 public final class KeyPairs {
     private KeyPairs() {}
 
-    /** A new key pair from the platform's strong randomness. */
+    /** Generates a P-256 key pair. */
     public static KeyPair generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -24,7 +27,10 @@ public final class KeyPairs {
         }
     }
 
-    /** A new RSA key of 2048 bits, for those who can read nothing else; it takes a hundred times longer. */
+    /**
+     * Generates a 2048-bit RSA key pair, for clients that support nothing else. It is a hundred times slower than
+     * P-256.
+     */
     public static KeyPair generateRsa() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -35,7 +41,7 @@ public final class KeyPairs {
         }
     }
 
-    /** Whether what the private key signs is verified by the public one. */
+    /** Whether a private key and a public key form a pair. */
     static boolean belongTogether(PrivateKey own, PublicKey published) {
         if (own instanceof RSAKey rsa && published instanceof RSAKey other) {
             return rsa.getModulus().equals(other.getModulus());

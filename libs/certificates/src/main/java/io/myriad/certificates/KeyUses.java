@@ -16,10 +16,10 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 
 /**
- * What the key of a certificate may be used for.
+ * The key usages and extended key usages of a certificate.
  *
- * @param bits of {@link KeyUsage}
- * @param purposes in the order in which certificates list them
+ * @param bits a bit mask of {@link KeyUsage} values
+ * @param purposes the extended key usages, in the order in which certificates list them
  */
 record KeyUses(int bits, List<KeyPurposeId> purposes) {
     private static final Map<String, Integer> BITS = Map.of("signing", KeyUsage.digitalSignature, "digital signature",
@@ -55,7 +55,7 @@ record KeyUses(int bits, List<KeyPurposeId> purposes) {
         }
     }
 
-    /** Those that the Kubernetes API calls so. */
+    /** Parses usage names of the Kubernetes API, such as {@code client auth}. */
     static KeyUses named(Collection<String> names) throws GeneralSecurityException {
         int bits = 0;
         Map<Purpose, KeyPurposeId> purposes = new EnumMap<>(Purpose.class);

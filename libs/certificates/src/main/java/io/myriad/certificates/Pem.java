@@ -56,12 +56,12 @@ public final class Pem {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-    /** Writes text that its owner alone may read. */
+    /** Writes a file that only its owner can read. */
     public static void writeSecret(Path file, String text) throws IOException {
         TextFile.replace(file, text);
     }
 
-    /** Writes text that everybody may read. */
+    /** Writes a world-readable file. */
     public static void writePublic(Path file, String text) throws IOException {
         TextFile.replace(file, text, "rw-r--r--");
     }
@@ -81,10 +81,9 @@ public final class Pem {
     }
 
     /**
-     * The P-256 or RSA key of a PEM file (PKCS #8).
+     * Reads the P-256 or RSA key of a PEM file (PKCS #8).
      *
-     * @throws IOException
-     *             if there is none; the message names the file and shows nothing of it
+     * @throws IOException if there is none; the message names the file but never quotes its content
      */
     public static PrivateKey readPrivateKey(Path file) throws IOException {
         PrivateKey key = parsePrivateKey(read(file, PRIVATE_KEY));
@@ -94,12 +93,12 @@ public final class Pem {
         return key;
     }
 
-    /** A key in PKCS #8; null where the JDK does not know its kind. */
+    /** Parses a PKCS #8 key; returns null if the JDK does not support its algorithm. */
     static @Nullable PrivateKey parsePrivateKey(byte[] encoded) {
         return first(new PKCS8EncodedKeySpec(encoded), KeyFactory::generatePrivate);
     }
 
-    /** A key as SubjectPublicKeyInfo; null where the JDK does not know its kind. */
+    /** Parses a SubjectPublicKeyInfo; returns null if the JDK does not support its algorithm. */
     static @Nullable PublicKey parsePublicKey(byte[] encoded) {
         return first(new X509EncodedKeySpec(encoded), KeyFactory::generatePublic);
     }
@@ -113,7 +112,7 @@ public final class Pem {
             try {
                 return generator.generate(KeyFactory.getInstance(algorithm), encoded);
             } catch (GeneralSecurityException anotherKind) {
-                // The next one may fit.
+                // Try the next algorithm.
             }
         }
         return null;

@@ -44,9 +44,9 @@ public final class PemKeys {
     private PemKeys() {}
 
     /**
-     * The first private key of a file.
+     * Reads the first private key of a file.
      *
-     * @throws IOException if there is none; the message names the file and shows nothing of it
+     * @throws IOException if there is none; the message names the file but never quotes its content
      */
     public static PrivateKey readPrivateKey(Path file) throws IOException {
         String text = TextFile.readAscii(file);
@@ -58,9 +58,9 @@ public final class PemKeys {
     }
 
     /**
-     * The first private key of a text.
+     * Parses the first private key in PEM text.
      *
-     * @throws GeneralSecurityException if there is none; the message shows nothing of the text
+     * @throws GeneralSecurityException if there is none; the message never quotes the text
      */
     public static PrivateKey parsePrivateKey(String text) throws GeneralSecurityException {
         PrivateKey usual = privateKey(text);
@@ -83,7 +83,7 @@ public final class PemKeys {
     }
 
     /**
-     * Every public key of a file: public keys, and those of private keys and certificates.
+     * Reads all public keys of a file, including those of its private keys and certificates.
      *
      * @throws IOException if there is none; the message names the file
      */
@@ -137,7 +137,7 @@ public final class PemKeys {
     }
 
     /**
-     * Every certificate of a text.
+     * Parses all certificates in PEM text.
      *
      * @throws GeneralSecurityException if there is none
      */
@@ -158,7 +158,7 @@ public final class PemKeys {
         return certificates;
     }
 
-    /** The text's first private key, if it is in the form that the JDK reads; else null. */
+    /** Returns the first private key in PEM text if the JDK can parse it; otherwise null. */
     private static @Nullable PrivateKey privateKey(String text) {
         for (Matcher block = BLOCK.matcher(text); block.find();) {
             if (block.group(1).endsWith("PRIVATE KEY")) {
@@ -172,7 +172,7 @@ public final class PemKeys {
         return null;
     }
 
-    /** The keys of a text with nothing but public keys that the JDK reads; else none. */
+    /** Returns the keys in PEM text that contains only public keys that the JDK can parse; otherwise an empty list. */
     private static List<PublicKey> publicKeys(String text) {
         List<PublicKey> keys = new ArrayList<>();
         for (Matcher block = BLOCK.matcher(text); block.find();) {

@@ -20,12 +20,12 @@ import io.myriad.files.FileErrors;
  * and the previous value is kept. Thread-safe.
  */
 public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
-    /** How often certificates and keys are looked at. */
+    /** Interval at which certificate and key files are polled. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Reads the files. */
+    /** Reads the value from its files. */
     public interface Source<T> {
-        /** @throws IOException when they cannot be used; the message names the file */
+        /** @throws IOException if the files are unreadable or invalid; the message names the file */
         T read() throws IOException;
     }
 
@@ -44,7 +44,7 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
         this.source = source;
         this.info = info;
         this.warning = warning;
-        // First: what changes while it is being read is noticed by the next look.
+        // Record the contents before reading the value, so that the next poll notices a concurrent change.
         this.contents = contents();
         this.current = source.read();
         this.watcher = Thread.ofVirtual().name("reload-" + files.getFirst().getFileName()).unstarted(() -> {
@@ -60,12 +60,12 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
     }
 
     /**
-     * Reads files now, and again after each change.
+     * Reads the value now, and again whenever polling finds that the files have changed.
      *
-     * @param files files, and directories whose files count
-     * @param info told about every change that counts
-     * @param warning told why a change does not count, once
-     * @throws IOException when the files cannot be used now
+     * @param files the files, or directories of files, to watch
+     * @param info receives a message for each successful reload
+     * @param warning receives the reason of each failed reload, once
+     * @throws IOException if the initial read fails
      */
     public static <T> Reloaded<T> every(Duration interval, List<Path> files, Source<T> source, Consumer<String> info,
             Consumer<String> warning) throws IOException {
@@ -99,7 +99,7 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
         return read;
     }
 
-    /** Looks at the files now. */
+    /** Checks the files now, and reloads the value if they have changed. */
     public synchronized void refresh() {
         try {
             List<ByteBuffer> now = contents();

@@ -24,12 +24,12 @@ public final class SingleKeyManager extends X509ExtendedKeyManager {
         this.source = source;
     }
 
-    /** Shows this key and certificate. */
+    /** Returns a key manager that presents this key and certificate chain. */
     public static SingleKeyManager of(CredentialChain credential) {
         return new SingleKeyManager(() -> credential);
     }
 
-    /** Shows what {@code source} gives when the first peer asks; it is asked once. */
+    /** Returns a key manager that gets its credential from {@code source} once, at the first handshake. */
     public static SingleKeyManager whenAsked(Supplier<CredentialChain> source) {
         return new SingleKeyManager(source);
     }

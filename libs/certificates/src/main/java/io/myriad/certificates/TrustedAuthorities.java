@@ -12,14 +12,14 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class TrustedAuthorities {
     private TrustedAuthorities() {}
 
-    /** Trusts who has a certificate of one of these authorities; without any, nobody. */
+    /** Returns a trust manager for certificates issued by these CAs. With no CAs it trusts no peer. */
     public static X509ExtendedTrustManager of(Collection<? extends Certificate> authorities)
             throws GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         try {
             store.load(null, null);
         } catch (IOException impossible) {
-            throw new GeneralSecurityException(impossible); // a store in memory reads nothing
+            throw new GeneralSecurityException(impossible); // an in-memory key store does no I/O
         }
         int number = 0;
         for (Certificate authority : authorities) {

@@ -1,15 +1,15 @@
 package io.myriad.files;
 
-/** Makes others' text safe for terminals, which obey the control characters in it. */
+/** Escapes control characters in untrusted text, so that it is safe to print to a terminal. */
 public final class ControlCharacters {
     private ControlCharacters() {}
 
-    /** The text with each control character written as an escape, such as {@code \x1b}. */
+    /** Escapes all control characters, for example as {@code \x1b}. */
     public static String escape(String text) {
         return escape(text, "");
     }
 
-    /** The same, but line feeds and tabs stay. */
+    /** Escapes all control characters except line feeds and tabs. */
     public static String escapeWithinLines(String text) {
         return escape(text, "\n\t");
     }

@@ -16,7 +16,7 @@ public final class FileErrors {
 
     private FileErrors() {}
 
-    /** One line for the user. */
+    /** Returns a one-line description of the error. */
     public static String describe(IOException failure) {
         if (failure instanceof FileSystemException file && file.getFile() != null) {
             return file.getFile() + ": " + reason(file);

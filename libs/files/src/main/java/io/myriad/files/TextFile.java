@@ -18,15 +18,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Text files as people save them. What kubectl reads is read: UTF-8, and UTF-8 or UTF-16 with a byte order mark, as Windows' editors and PowerShell write them. Anything else has no sure
- * meaning, and is refused with the line where it shows.
+ * Reads users' text files in the encodings that kubectl accepts: UTF-8, and UTF-8 or UTF-16 with a byte order mark, as
+ * written by Windows editors and PowerShell. Other encodings are ambiguous and are rejected with the number of the
+ * first invalid line.
  *
- * <p>
- * The message of each exception is one line that begins with the file and says why it cannot be read.
+ * <p>Each exception has a one-line message with the file name and the reason.
  */
 public final class TextFile {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
-    /** Nobody writes so much; a log or a disk image that was named by mistake does not fit into memory. */
+    /** Maximum file size. It keeps a log or disk image that was named by mistake from exhausting the memory. */
     private static final int SIZE_LIMIT_BYTES = 16 << 20;
 
     private TextFile() {}
@@ -34,8 +34,7 @@ public final class TextFile {
     /**
      * Reads a whole file, without its byte order mark.
      *
-     * @throws IOException
-     *             if it cannot be read, or is text of another encoding
+     * @throws IOException if it cannot be read or has an unsupported encoding
      */
     public static String read(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(bytes(file));
@@ -52,16 +51,15 @@ public final class TextFile {
         return withoutMark(text.toString());
     }
 
-    /** The same as UTF-8, for parsers that take bytes. */
+    /** Reads a whole file and converts it to UTF-8, for parsers that take bytes. */
     public static byte[] readUtf8(Path file) throws IOException {
         return read(file).getBytes(StandardCharsets.UTF_8);
     }
 
     /**
-     * Reads a file of which only ASCII letters matter, as in PEM: what stands around them may be in any encoding.
+     * Reads a file in which only the ASCII content matters, such as PEM. Other text in it may have any encoding.
      *
-     * @throws IOException
-     *             if it cannot be read
+     * @throws IOException if it cannot be read
      */
     public static String readAscii(Path file) throws IOException {
         byte[] bytes = bytes(file);
@@ -70,23 +68,23 @@ public final class TextFile {
     }
 
     /**
-     * Writes a file that its owner alone may read. Whoever reads it meanwhile sees the old text or the new one, and on a full disk the old one stays.
+     * Atomically replaces a file with one that only its owner can read. If the write fails, for example on a full disk,
+     * the old file remains.
      *
-     * @throws IOException
-     *             whose message names the file and says why
+     * @throws IOException with the file name and the reason
      */
     public static void replace(Path file, String text) throws IOException {
         replace(file, text, "rw-------");
     }
 
-    /** The same for a file with another mode, such as {@code rw-r--r--}. */
+    /** Atomically replaces a file with one that has the given mode, such as {@code rw-r--r--}. */
     public static void replace(Path file, String text, String mode) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null) {
             throw new IOException(file + ": is a directory");
         }
         try {
-            // Created with its final mode or a stricter one: there is no moment in which others could open it.
+            // Create it with its final mode or a stricter one, so that others can never open it.
             Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             try {
@@ -113,7 +111,7 @@ public final class TextFile {
         if (Files.isDirectory(file)) {
             throw new IOException(file + ": is a directory");
         }
-        // Its size is not known before: it may be a pipe.
+        // Read it as a stream: it may be a pipe, whose size is unknown.
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(SIZE_LIMIT_BYTES + 1);
             if (bytes.length > SIZE_LIMIT_BYTES) {

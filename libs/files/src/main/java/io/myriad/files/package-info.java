@@ -1,4 +1,4 @@
-/** Files of users, in whatever way they were saved, and what to say when one cannot be used. */
+/** Reading and writing users' text files, and error messages about them. */
 @NullMarked
 package io.myriad.files;
 

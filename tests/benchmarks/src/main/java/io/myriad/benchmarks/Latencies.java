@@ -2,7 +2,7 @@ package io.myriad.benchmarks;
 
 import java.util.Arrays;
 
-/** How long many things took. Any thread may add. */
+/** Collects latencies. Thread-safe. */
 public final class Latencies {
     private long[] nanos = new long[1 << 12];
     private int size;
@@ -18,7 +18,7 @@ public final class Latencies {
         return size;
     }
 
-    /** What the given share of all stayed below, in milliseconds. */
+    /** Returns a quantile (from 0 to 1) of the latencies, in milliseconds. */
     public synchronized double millis(double share) {
         long[] sorted = Arrays.copyOf(nanos, size);
         Arrays.sort(sorted);

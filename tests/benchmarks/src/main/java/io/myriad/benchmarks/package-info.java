@@ -1,6 +1,4 @@
-/**
- * Measurements, each a command; figures are ratios to the real peer in the same run.
- */
+/** Benchmarks, each with its own command. Comparisons with upstream's programs are made in the same run. */
 @NullMarked
 package io.myriad.benchmarks;
 

@@ -6,10 +6,12 @@ import java.util.Random;
 import io.myriad.store.page.FreeList;
 
 /**
- * What it costs to take a run of pages and give one up, in files of 2, 20 and 100 GB of which a third is free in holes of all lengths. The pages are not there, only the books about them.
+ * Measures the cost of allocating and freeing a run of pages, in files of 2, 20 and 100 GB of which a third is free in
+ * fragments of all lengths. Only the free list exists, not the pages.
  *
- * <p>Two loads: <em>recent</em> gives up a run at random of the last hundreds that were taken, as transactions do that write the same nodes again and again; <em>anywhere</em> gives
- * up any run of the file, and so meets memory that no cache holds.
+ * <p>There are two workloads: <em>recent</em> frees a random one of the last few hundred allocated runs, like
+ * transactions that rewrite the same nodes; <em>anywhere</em> frees any run of the file, and so causes CPU cache
+ * misses.
  */
 public final class PageAllocator {
 
@@ -59,7 +61,7 @@ public final class PageAllocator {
             return start;
         }
 
-        /** Nanoseconds for taking a run and giving one up. */
+        /** Returns the nanoseconds to allocate one run and free a recent one. */
         double recent(int length) {
             int[] runs = new int[RECENT_RUNS];
             for (int i = 0; i < runs.length; i++) {

@@ -10,7 +10,10 @@ import io.myriad.store.page.PageFile;
 import io.myriad.store.page.PageReader;
 import io.myriad.store.page.PageTransaction;
 
-/** A page file with as many entries as a large store has versions: writing it whole, by difference, reading it, and making it shorter. On the disk that the temporary directory is on. */
+/**
+ * Measures a page file with as many entries as a large store has versions: full and incremental checkpoints, reading,
+ * and defragmentation. It uses the disk of the temporary directory.
+ */
 public final class PageCheckpoint {
 
     private static final int ENTRIES = 500_000;

@@ -1,4 +1,7 @@
-/** The store's page file: what taking and giving up pages costs in files of different lengths. The command is {@code tests/benchmarks/page-allocator}. */
+/**
+ * Benchmarks of the store's page file, such as page allocation in files of different sizes. The command is
+ * {@code tests/benchmarks/page-allocator}.
+ */
 @NullMarked
 package io.myriad.benchmarks.pages;
 

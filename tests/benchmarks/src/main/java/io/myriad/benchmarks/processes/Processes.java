@@ -8,23 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the processes of a system have used, as Linux counts it in {@code /proc}.
+ * Reads the CPU and memory usage of a set of processes from Linux's {@code /proc}.
  *
- * @param pids process ids by name
+ * @param pids process IDs by name
  */
 public record Processes(Map<String, Long> pids) {
-    /** The kernel counts processor time in hundredths of a second for all programs, whatever its own tick is. */
+    /** The kernel reports CPU time in hundredths of a second (USER_HZ), regardless of its internal tick rate. */
     private static final double SECONDS_PER_TICK = 0.01;
-    /** Fields of {@code /proc/PID/stat} behind the name: the state is the first of them. */
+    /** Field indexes in {@code /proc/PID/stat}, counted from the state, which follows the process name. */
     private static final int USER_TIME_FIELD = 11;
     private static final int SYSTEM_TIME_FIELD = 12;
 
-    /** Processor seconds so far, user and system, of each process. */
+    /** Returns the CPU seconds, user plus system, of each process. */
     public Map<String, Double> cpuSeconds() throws IOException {
         Map<String, Double> seconds = new LinkedHashMap<>();
         for (Map.Entry<String, Long> process : pids.entrySet()) {
             String stat = Files.readString(Path.of("/proc/" + process.getValue() + "/stat"));
-            // The name is in parentheses and may hold anything.
+            // The process name is in parentheses and may contain any character.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             seconds.put(process.getKey(), SECONDS_PER_TICK
                     * (Long.parseLong(fields[USER_TIME_FIELD]) + Long.parseLong(fields[SYSTEM_TIME_FIELD])));
@@ -32,12 +32,12 @@ public record Processes(Map<String, Long> pids) {
         return seconds;
     }
 
-    /** Processor seconds so far, of all together. */
+    /** Returns the total CPU seconds of all processes. */
     public double cpuSecondsInAll() throws IOException {
         return cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /** Resident MiB of each process, now and at most so far. */
+    /** Returns the current and peak resident memory of each process. */
     public Map<String, Memory> memory() throws IOException {
         Map<String, Memory> memory = new LinkedHashMap<>();
         for (Map.Entry<String, Long> process : pids.entrySet()) {
@@ -55,20 +55,20 @@ public record Processes(Map<String, Long> pids) {
         return memory;
     }
 
-    /** Lets {@link #memory} tell what there was at most since now. */
+    /** Resets the peaks that {@link #memory} reports. */
     public void forgetPeaks() throws IOException {
         for (long pid : pids.values()) {
             Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5");
         }
     }
 
-    /** Resident MiB, of all together. */
+    /** Returns the total resident memory of all processes. */
     public Memory memoryInAll() throws IOException {
         Collection<Memory> each = memory().values();
         return new Memory(each.stream().mapToLong(Memory::now).sum(), each.stream().mapToLong(Memory::peak).sum());
     }
 
-    /** Resident MiB. */
+    /** Current and peak resident memory in MiB. */
     public record Memory(long now, long peak) {}
 
     private static long mebibytes(String line) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A program that is run to its end, within bounds of time. */
+/** A command that is run to completion with a timeout. */
 public final class ShellCommand {
     private final List<String> command;
     private final Map<String, String> environment = new LinkedHashMap<>();
@@ -30,9 +30,9 @@ public final class ShellCommand {
     }
 
     /**
-     * Runs it, its output in a file.
+     * Runs the command with its output redirected to a file.
      *
-     * @throws IOException when it fails or takes longer than the limit; the message has the end of its output
+     * @throws IOException if it fails or times out; the message includes the end of its output
      */
     public void run(Path log, Duration limit) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)

@@ -1,4 +1,4 @@
-/** Programs that a measurement starts, and what they use of the machine. */
+/** Starts the processes of a benchmark and measures their resource usage. */
 @NullMarked
 package io.myriad.benchmarks.processes;
 

@@ -16,11 +16,14 @@ import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.KubeConfig;
 import io.myriad.testing.Directories;
 
-/** The command {@code tests/benchmarks/first-sizes}; the script says what it does. */
+/** The scale test, started by {@code tests/benchmarks/first-sizes}. The script documents its usage. */
 final class FirstSizes {
-    /** After so long the memory of a peak has to be given back. */
+    /** Time allowed for the processes to release memory after the load. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
-    /** Events are written for a while after the last pod runs. The peak is over when less than a core is used for so long. */
+    /**
+     * The load has ended when less than one core is used for this long. Events are still written for a while after the
+     * last pod runs.
+     */
     private static final Duration CALM = Duration.ofSeconds(5);
     private static final Duration PEAK_LIMIT = Duration.ofMinutes(5);
     private static final Duration AT_REST = Duration.ofMinutes(1);
@@ -36,7 +39,7 @@ final class FirstSizes {
         this.cluster = new MyriadCluster(checkout.resolve("myriad"), work.resolve("home"));
     }
 
-    /** Arguments: the checkout, then the command's. */
+    /** The first argument is the checkout's directory; the others are those of the command. */
     public static void main(String... arguments) throws IOException {
         Settings settings;
         try {
@@ -47,7 +50,7 @@ final class FirstSizes {
             return;
         }
         FirstSizes run = new FirstSizes(settings, Path.of(arguments[0]), Files.createTempDirectory("first-sizes"));
-        // However it ends: nothing is left behind.
+        // Clean up on any exit, including Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(run::end, "end"));
         try {
             run.run();
@@ -115,7 +118,7 @@ final class FirstSizes {
         report.rested(resident, live, cores(processes, AT_REST));
     }
 
-    /** The cores that each process uses. */
+    /** Returns the average number of cores that each process uses during a period. */
     private static Map<String, Double> cores(Processes processes, Duration during)
             throws IOException, InterruptedException {
         Map<String, Double> before = processes.cpuSeconds();

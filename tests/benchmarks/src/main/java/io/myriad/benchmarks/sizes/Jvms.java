@@ -11,11 +11,14 @@ import io.myriad.benchmarks.Latencies;
 import io.myriad.benchmarks.processes.Processes;
 import io.myriad.benchmarks.processes.ShellCommand;
 
-/** What the JVMs of a cluster say of their heaps and pauses, asked with {@code jcmd}. */
+/** Collects heap sizes and GC pauses from the JVMs of a cluster with {@code jcmd}. */
 final class Jvms {
     private static final String JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** From asking the threads to stop until they are let go. What follows is the time in which they already run again. */
+    /**
+     * Matches a GC safepoint. The pause is the time to reach it plus the time at it; threads already run again while
+     * leaving it.
+     */
     private static final Pattern PAUSE = Pattern
             .compile("Safepoint \"(?:Z|G1)\\w+\".* Reaching safepoint: (\\d+) ns, At safepoint: (\\d+) ns");
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
@@ -23,7 +26,7 @@ final class Jvms {
     private final List<Long> pids;
     private final Path directory;
 
-    /** @param directory for what they write */
+    /** @param directory the directory for the JVMs' logs */
     Jvms(Processes processes, Path directory) {
         this.pids = processes.pids().values().stream().filter(Jvms::isJvm).toList();
         this.directory = directory;
@@ -40,7 +43,7 @@ final class Jvms {
         }
     }
 
-    /** The pauses of the collectors since {@link #recordPauses}. */
+    /** Returns the GC pauses since {@link #recordPauses}. */
     Latencies pauses() throws IOException {
         Latencies pauses = new Latencies();
         for (long pid : pids) {
@@ -54,7 +57,7 @@ final class Jvms {
         return directory.resolve("pauses-" + pid + ".log");
     }
 
-    /** The live objects of all. Each process stands still while it counts them. */
+    /** Returns the total live heap of all JVMs. Each is paused while it counts its objects. */
     long liveMebibytes() throws IOException, InterruptedException {
         long bytes = 0;
         for (long pid : pids) {

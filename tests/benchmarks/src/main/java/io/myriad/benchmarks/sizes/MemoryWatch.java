@@ -7,10 +7,13 @@ import com.sun.management.OperatingSystemMXBean;
 
 import io.myriad.benchmarks.processes.Processes;
 
-/** Looks every second at what all processes together have in memory, and ends the run before they take the machine's. */
+/**
+ * Samples the total resident memory of all processes every second, and aborts the run before the machine runs out of
+ * memory.
+ */
 final class MemoryWatch {
     private static final long PERIOD_MILLIS = 1_000;
-    /** What the cluster may take of the machine's memory. Its heaps alone may take 60 %. */
+    /** Percentage of the machine's memory that the cluster may use. Its heaps alone may use 60%. */
     private static final int LIMIT_PERCENT = 75;
 
     private final MyriadCluster cluster;
@@ -28,7 +31,7 @@ final class MemoryWatch {
         return watch;
     }
 
-    /** Resident MiB of all processes together, at most so far. */
+    /** Returns the peak total resident memory in MiB. */
     long peak() {
         return peak;
     }
@@ -39,7 +42,7 @@ final class MemoryWatch {
             try {
                 now = cluster.processes().memory().values().stream().mapToLong(Processes.Memory::now).sum();
             } catch (IOException | java.io.UncheckedIOException e) {
-                // One that starts or ends just now.
+                // A process is starting or exiting; skip this sample.
             }
             peak = Math.max(peak, now);
             if (now > limitMebibytes) {

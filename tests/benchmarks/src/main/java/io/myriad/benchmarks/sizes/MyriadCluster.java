@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.myriad.benchmarks.processes.Processes;
 import io.myriad.benchmarks.processes.ShellCommand;
 
-/** A cluster that {@code ./myriad create cluster} has made, in a home directory of its own. */
+/** A cluster created by {@code ./myriad create cluster}, with its own home directory. */
 final class MyriadCluster implements AutoCloseable {
     private static final Duration CREATE_LIMIT = Duration.ofMinutes(10);
     private static final Duration DELETE_LIMIT = Duration.ofMinutes(1);
@@ -19,13 +19,16 @@ final class MyriadCluster implements AutoCloseable {
     private final Path program;
     private final Path directory;
 
-    /** One that is still to be created. */
+    /** Prepares a cluster without creating it. */
     MyriadCluster(Path program, Path directory) {
         this.program = program;
         this.directory = directory;
     }
 
-    /** Creates it and waits, no longer than its own limit, until all nodes are ready; seconds from the command to then. */
+    /**
+     * Creates the cluster and waits, up to the command's timeout, until all nodes are ready; returns the elapsed
+     * seconds.
+     */
     double create(String... flags) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         long start = System.nanoTime();
@@ -33,7 +36,7 @@ final class MyriadCluster implements AutoCloseable {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    /** Stops and starts it; seconds until all services and nodes are ready again. */
+    /** Stops and starts the cluster; returns the seconds until all services and nodes are ready again. */
     double restart() throws IOException, InterruptedException {
         long start = System.nanoTime();
         command("stop").run(log(), DELETE_LIMIT);

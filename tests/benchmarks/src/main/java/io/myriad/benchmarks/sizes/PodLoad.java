@@ -23,12 +23,13 @@ import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
 
 /**
- * Creates workloads and sees their pods become Running. One watch with a field selector tells: each pod comes by once, so that watching costs next to nothing.
+ * Creates workloads and waits until their pods are Running. A single watch with a field selector sees each pod once, so
+ * watching adds almost no load.
  */
 final class PodLoad {
     private static final String NAMESPACE = "first-sizes";
     private static final long SAMPLE_MILLIS = 1_000;
-    /** When no pod more runs for so long, none will. */
+    /** The run counts as stalled if no further pod becomes Running for this long. */
     private static final long STALL_MILLIS = 60_000;
 
     private final ApiClient client;
@@ -36,7 +37,7 @@ final class PodLoad {
     private final Workload workload;
     private final int objects;
 
-    /** @param objects of the workload's kind, which share the pods */
+    /** @param objects the number of workload objects over which the pods are spread */
     PodLoad(ApiClient client, int pods, Workload workload, int objects) {
         this.client = client;
         this.pods = pods;
@@ -45,12 +46,12 @@ final class PodLoad {
     }
 
     /**
-     * What came of it.
+     * The result of a run.
      *
-     * @param running pods that run
-     * @param seconds from the first workload's creation to the last pod's Running
-     * @param cpuSeconds of the system's processes meanwhile
-     * @param runningBySecond how many ran after each second
+     * @param running the number of Running pods
+     * @param seconds the time from creating the first workload until the last pod was Running
+     * @param cpuSeconds the CPU time of the cluster's processes in that period
+     * @param runningBySecond the number of Running pods after each second
      */
     record Outcome(int running, double seconds, double cpuSeconds, List<Integer> runningBySecond) {
         double podsPerSecond() {
@@ -89,7 +90,7 @@ final class PodLoad {
         }
     }
 
-    /** Creates everything and returns when all pods run, or when it has stalled. */
+    /** Creates the workloads and returns when all pods are Running or the run has stalled. */
     Outcome run(Processes processes) throws IOException, InterruptedException {
         ApiPath namespaces = ApiPath.of(Resources.NAMESPACES);
         client.create(namespaces, named("v1", "Namespace", NAMESPACE));

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.benchmarks.Latencies;
 import io.myriad.benchmarks.processes.Processes;
 
-/** The figures, as a table for people or as JSON for programs. */
+/** Prints the results as a table or as JSON. */
 final class Report {
     private final StringBuilder text = new StringBuilder();
     private final ObjectNode tree = JsonNodeFactory.instance.objectNode();
@@ -55,7 +55,7 @@ final class Report {
         tree.putObject("restart").put("seconds", seconds).put("cpuSeconds", cpuSeconds);
     }
 
-    /** What each process has in memory; {@code together}: MiB that all together had at most. */
+    /** Records the memory of each process. {@code together} is the peak total in MiB. */
     void memory(Map<String, Processes.Memory> memory, long together) {
         ObjectNode processes = tree.putObject("memoryMebibytes");
         long now = 0;

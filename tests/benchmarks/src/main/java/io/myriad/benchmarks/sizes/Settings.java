@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is measured.
+ * The options of the scale test.
  *
- * @param nodes simulated nodes
- * @param pods that workloads bring to Running
- * @param workload the kind of objects that the pods belong to
- * @param objects how many of them there are
- * @param json whether the result is JSON instead of a table
- * @param rest whether memory and processor time are measured after the load
- * @param restart whether the cluster is stopped and started at the end
- * @param keep whether the cluster is left running
- * @param createFlags further flags for {@code create cluster}
+ * @param nodes the number of simulated nodes
+ * @param pods the total number of pods
+ * @param workload the kind of workload that owns the pods
+ * @param objects the number of workload objects
+ * @param json whether to print JSON instead of a table
+ * @param rest whether to measure idle memory and CPU usage after the load
+ * @param restart whether to restart the cluster at the end
+ * @param keep whether to leave the cluster running
+ * @param createFlags additional flags for {@code create cluster}
  */
 record Settings(int nodes, int pods, Workload workload, int objects, boolean json, boolean rest, boolean restart,
         boolean keep, List<String> createFlags) {
-    /** Reads the command's arguments. */
+    /** Parses the command line. */
     static Settings parse(String... arguments) {
         int nodes = 1_000;
         int pods = 10_000;
@@ -55,7 +55,7 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // Reported below.
         }
         throw new IllegalArgumentException(
                 arguments[at - 1] + ": a number from " + min + " to " + max + " is expected");

@@ -8,14 +8,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.Resources;
 
-/** The kinds of objects whose controllers create pods. */
+/** The workload kinds that the scale test can create. */
 enum Workload {
     DEPLOYMENTS(Resources.DEPLOYMENTS, "Deployment"),
     STATEFULSETS(Resources.STATEFUL_SETS, "StatefulSet"),
     JOBS(Resources.JOBS, "Job"),
     DAEMONSETS(Resources.DAEMON_SETS, "DaemonSet");
 
-    /** Jobs' pods end, but not while this is measured. */
+    /** Run time of a Job's pods, long enough that none completes during the test. */
     private static final String RUN_SECONDS = "86400";
 
     final GroupVersionResource resource;
@@ -36,9 +36,9 @@ enum Workload {
     }
 
     /**
-     * An object as kubectl makes it, with the requests that real ones have.
+     * Builds a workload object as kubectl would, with realistic resource requests.
      *
-     * @param pods how many pods it is to have; DaemonSets have one on each node
+     * @param pods the number of replicas; DaemonSets have one pod per node instead
      */
     ObjectNode object(String name, int pods) {
         ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", resource.apiVersion())

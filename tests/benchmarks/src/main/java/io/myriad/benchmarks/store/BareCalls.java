@@ -11,21 +11,23 @@ import java.util.ArrayDeque;
 import io.grpc.MethodDescriptor;
 
 /**
- * Calls of one gRPC method over an HTTP/2 connection of its own. It does as little as a client can: whatever it takes of the processors, both stores lack.
+ * A minimal gRPC client for one method, with its own HTTP/2 connection. It does as little work as possible, because it
+ * shares the CPUs with the store under test.
  *
- * <p>Requests are collected until {@link #flush}, or the next {@link #read}, which writes them at once. Their headers are always the same: the first request puts them into the server's table, and the
- * others name their places there. The headers of answers are not looked at: a call that failed ends without a message, which is for the receiver to notice.
+ * <p>Requests are buffered until {@link #flush} or the next {@link #read}. Their headers never change: the first
+ * request adds them to the server's HPACK table, and later ones refer to them by index. Response headers are ignored: a
+ * failed call ends without a message, which the receiver must detect.
  *
- * <p>Streams have no flow control of their own; the connection has a window as large as the usual clients'.
+ * <p>There is no flow control per stream; the connection's window is as large as that of common clients.
  *
- * <p>Threads: one reads; any may send.
+ * <p>One thread reads; any thread may send.
  */
 final class BareCalls implements AutoCloseable {
     private static final int WINDOW_BYTES = 4 << 20;
     private static final int INITIAL_WINDOW_BYTES = 65_535;
     private static final int FRAME_HEADER_BYTES = 9;
     private static final int INPUT_BYTES = 1 << 18;
-    /** Holds all that the window of an HTTP/2 connection lets out, and its headers. */
+    /** Size of the output buffer: enough for a full HTTP/2 connection window plus frame headers. */
     private static final int OUTPUT_BYTES = 1 << 18;
 
     private static final int DATA = 0;
@@ -43,7 +45,10 @@ final class BareCalls implements AutoCloseable {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final int ENABLE_PUSH = 2;
     private static final int INITIAL_WINDOW_SIZE = 4;
-    /** POST, http and the four headers that {@link #firstHeaders} puts into the table, the oldest first. */
+    /**
+     * HPACK indexes of POST, http, and the four headers that {@link #firstHeaders} adds to the dynamic table, oldest
+     * first.
+     */
     private static final byte[] NEXT_HEADERS = {(byte) 0x83, (byte) 0x86, (byte) 0xC1, (byte) 0xC0, (byte) 0xBF,
             (byte) 0xBE};
 
@@ -57,12 +62,15 @@ final class BareCalls implements AutoCloseable {
     private final ArrayDeque<Message> waiting = new ArrayDeque<>();
     private int unacknowledged;
 
-    /** Takes what comes. The reading thread. */
+    /** Receives responses. Called by the reading thread. */
     interface Receiver {
-        /** A part of a call's answers, from the buffer's position to its limit: messages with gRPC's prefix, cut anywhere. Valid during the call. */
+        /**
+         * Receives response data: length-prefixed gRPC messages, split at arbitrary points. The buffer is valid only
+         * during the call.
+         */
         void data(int stream, ByteBuffer part) throws IOException;
 
-        /** There is no more of it, whether it went well or not. */
+        /** Called when a call has ended, successfully or not. */
         void end(int stream) throws IOException;
     }
 
@@ -98,7 +106,7 @@ final class BareCalls implements AutoCloseable {
         return output.putInt(length << 8 | type).put((byte) flags).putInt(stream);
     }
 
-    /** Begins a call; returns its stream. */
+    /** Starts a call and returns its stream ID. */
     synchronized int begin() throws IOException {
         int stream = nextStream;
         nextStream += 2;
@@ -111,15 +119,15 @@ final class BareCalls implements AutoCloseable {
     /**
      * Sends a message.
      *
-     * @param message of 16 kB at most, which is a frame
-     * @param last whether the call has no more of them
+     * @param message at most 16 kB, so that it fits into one frame
+     * @param last whether it is the call's last message
      */
     synchronized void send(int stream, byte[] message, boolean last) throws IOException {
         waiting.add(new Message(stream, message, last));
         sendWaiting();
     }
 
-    /** A call with one message. */
+    /** Starts a call with a single request message. */
     void call(byte[] message) throws IOException {
         send(begin(), message, true);
     }
@@ -140,7 +148,7 @@ final class BareCalls implements AutoCloseable {
         }
     }
 
-    /** Writes what was sent to the server. */
+    /** Writes the buffered requests to the socket. */
     synchronized void flush() throws IOException {
         output.flip();
         while (output.hasRemaining()) {
@@ -149,7 +157,7 @@ final class BareCalls implements AutoCloseable {
         output.clear();
     }
 
-    /** Writes what was sent, waits until something comes, and gives it to the receiver. */
+    /** Flushes, waits for data from the server, and passes it to the receiver. */
     void read() throws IOException {
         flush();
         if (channel.read(input) < 0) {
@@ -189,7 +197,7 @@ final class BareCalls implements AutoCloseable {
                     + content.getInt(type == RESET ? 0 : Integer.BYTES));
             case SETTINGS, PING -> answer(type, flags, content);
             case WINDOW_UPDATE -> widen(stream, content.getInt());
-            default -> { // priorities and what is yet to be invented
+            default -> { // ignore PRIORITY and unknown frame types
             }
         }
     }

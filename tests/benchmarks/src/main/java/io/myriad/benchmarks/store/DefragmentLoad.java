@@ -13,7 +13,7 @@ import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
 
-/** Puts at a steady rate while a large file with holes is defragmented, beside the same before it. */
+/** Measures the latency of puts at a steady rate, before and during the defragmentation of a large fragmented file. */
 final class DefragmentLoad implements Load.Run {
     private static final int VALUE_BYTES = 1024;
     private static final SteadyPuts PUTS = new SteadyPuts(500, 1000, VALUE_BYTES);
@@ -35,7 +35,7 @@ final class DefragmentLoad implements Load.Run {
             long revision = store.deleteRange(DeleteRangeRequest.newBuilder().setKey(Filler.key("full/", 0))
                     .setRangeEnd(Filler.key("full/", keys / 2)).build()).getHeader().getRevision();
             store.compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
-            putFor(IDLE_NANOS, channel); // Until the compaction has ended, and what runs here is compiled.
+            putFor(IDLE_NANOS, channel); // Warm up until the compaction has finished and the JIT has compiled this code.
             Latencies idle = putFor(IDLE_NANOS, channel);
             System.err.printf("   %-8s before: p50 %.2f ms, p99 %.2f ms, slowest %.2f ms%n", cluster.name(),
                     idle.millis(0.5), idle.millis(0.99), idle.millis(1));

@@ -16,7 +16,7 @@ import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
 
-/** Fills a store and thins it out, a hundred keys in a transaction. */
+/** Fills a store with keys or deletes some of them, with a hundred keys per transaction. */
 final class Filler {
     private static final int KEYS_IN_A_TRANSACTION = 100;
     private static final int TRANSACTIONS_AT_A_TIME = 16;
@@ -27,7 +27,7 @@ final class Filler {
         return ByteString.copyFromUtf8(prefix + String.format("%010d", number));
     }
 
-    /** Puts keys with the numbers up to {@code keys}. */
+    /** Puts the given number of keys under a prefix. */
     static void fill(ManagedChannel channel, String prefix, long keys, int valueBytes) throws Exception {
         byte[] value = new byte[valueBytes];
         new java.util.Random(7).nextBytes(value);
@@ -36,7 +36,7 @@ final class Filler {
                 .setRequestPut(PutRequest.newBuilder().setKey(key(prefix, number)).setValue(bytes)));
     }
 
-    /** Deletes every other one of the keys with the numbers up to {@code keys}. */
+    /** Deletes every other one of the first {@code keys} keys under a prefix. */
     static void thin(ManagedChannel channel, String prefix, long keys) throws Exception {
         transact(channel, keys / 2, number -> RequestOp.newBuilder()
                 .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key(prefix, 2 * number))));

@@ -7,7 +7,7 @@ import io.grpc.ManagedChannel;
 
 import io.myriad.benchmarks.Latencies;
 
-/** What the nodes of an idle cluster write: each renews a Lease every ten seconds. */
+/** The write load of an idle cluster, in which each node renews a Lease every ten seconds. */
 final class HeartbeatLoad implements Load.Run {
     private static final int RENEWAL_SECONDS = 10;
     private static final int LEASE_BYTES = 300;

@@ -13,12 +13,12 @@ import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.StatusRequest;
 import io.myriad.store.api.StatusResponse;
 
-/** Puts at a steady rate into a file half of which is holes, beside the same with a tenth of it. */
+/** Measures puts at a steady rate into a file that is half free pages, compared with a file a tenth of its size. */
 final class HolesLoad implements Load.Run {
     private static final int VALUE_BYTES = 8192;
     private static final SteadyPuts PUTS = new SteadyPuts(1000, 1000, 1024);
     private static final long MEASURED_NANOS = 30_000_000_000L;
-    /** So much written after a compaction makes our store write a checkpoint, which gives back the pages. */
+    /** Number of keys to write after a compaction so that Myriad's store takes a checkpoint, which frees the pages. */
     private static final long KEYS_TO_CHECKPOINT = 80_000;
 
     private final long keys;

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A load that both stores are put under.
+ * A workload that is run against both etcd and Myriad's store.
  *
- * @param name how it is called on the command line
- * @param members members of each store
- * @param goals ratios to etcd that are wanted
- * @param run what is done
- * @param rounds how often it may be repeated on one store: loads that fill it are done once
+ * @param name its name on the command line
+ * @param members the cluster size
+ * @param goals the target ratios to etcd
+ * @param run the implementation
+ * @param rounds the maximum number of runs on one store; 1 for workloads that fill it
  */
 record Load(String name, int members, Map<Metric, Double> goals, Run run, int rounds) {
 
     static final int ANY_ROUNDS = Integer.MAX_VALUE;
 
-    /** Does it, and says what came out. */
+    /** Runs a workload and returns its results. */
     @FunctionalInterface
     interface Run {
         Map<Metric, Double> on(StoreCluster cluster) throws Exception;
     }
 
-    /** The table of the loads. */
+    /** Returns all workloads. */
     static List<Load> all(Tool tool, Settings settings) {
         Map<Metric, Double> put1 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.25, Metric.P99_MILLIS, 1);
         Map<Metric, Double> put3 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.35, Metric.P99_MILLIS, 1);

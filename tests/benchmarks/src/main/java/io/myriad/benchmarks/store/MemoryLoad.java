@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
-/** A store full of keys of 1 kB, started again: what it has in memory, and how long until it reads. */
+/** Fills a store with keys of 1 kB and restarts it; measures its memory and the time until it serves reads. */
 final class MemoryLoad implements Load.Run {
     private static final int VALUE_BYTES = 1024;
 

@@ -5,18 +5,18 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Puts the messages of each stream together that came in parts. */
+/** Reassembles the gRPC messages of each stream from their parts. */
 final class Messages implements BareCalls.Receiver {
-    /** A byte that says whether it is compressed, which it is not, and the length. */
+    /** Size of the gRPC message prefix: compressed flag (always 0 here) and length. */
     private static final int PREFIX_BYTES = 5;
 
     private final Consumer consumer;
-    /** What came of messages that are not whole, by stream: a buffer that is being filled. */
+    /** Buffers with the incomplete message of each stream. */
     private final Map<Integer, ByteBuffer> parts = new HashMap<>();
 
-    /** Takes whole messages. */
+    /** Receives complete messages. */
     interface Consumer {
-        /** The message is what the buffer has, during the call. */
+        /** Receives a message. The buffer is valid only during the call. */
         void message(int stream, ByteBuffer message) throws IOException;
 
         void end(int stream) throws IOException;

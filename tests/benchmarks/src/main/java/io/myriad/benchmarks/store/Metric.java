@@ -4,7 +4,7 @@ import java.util.Map;
 
 import io.myriad.benchmarks.Latencies;
 
-/** What is measured, in which unit, and whether more of it is better. */
+/** A measured quantity, with its unit and whether higher is better. */
 enum Metric {
     RATE("per second", true),
     MEGABYTES_PER_SECOND("MB/s", true),
@@ -24,7 +24,7 @@ enum Metric {
         this.moreIsBetter = moreIsBetter;
     }
 
-    /** The middle, the slowest hundredth and the slowest. */
+    /** Records the median, 99th percentile and maximum latency. */
     static void putLatencies(Latencies latencies, Map<Metric, Double> figures) {
         figures.put(P50_MILLIS, latencies.millis(0.5));
         figures.put(P99_MILLIS, latencies.millis(0.99));

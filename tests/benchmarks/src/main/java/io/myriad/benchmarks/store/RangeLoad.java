@@ -14,14 +14,17 @@ import io.myriad.benchmarks.processes.Processes;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeRequest;
 
-/** All of 100,000 keys of 1 kB at once. The client counts bytes and does nothing else: anything more would take longer than the servers. */
+/**
+ * Reads 100,000 keys of 1 kB in one range. The client only counts bytes, because decoding would take longer than
+ * serving them.
+ */
 final class RangeLoad {
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 1024;
     private static final int REQUESTS = 10;
     private static final String PREFIX = "list/";
 
-    /** Names of the stores that have the keys. */
+    /** Names of the stores that have already been filled. */
     private final Set<String> filled = new HashSet<>();
 
     private static final class Counter implements BareCalls.Receiver {

@@ -6,7 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The figures, as a table for people or as JSON for programs. */
+/** Prints the results as a table or as JSON. */
 final class Report {
     private final StringBuilder table = new StringBuilder(
             String.format("%-24s %-22s %12s %12s %8s  %s%n", "load", "", "etcd", "myriad", "ratio", "goal"));

@@ -4,23 +4,23 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What is asked for.
+ * The options of the store benchmark.
  *
- * @param jdk the Java that runs our store
- * @param build its jars
- * @param peers directory of the real programs
- * @param directory where the data goes
- * @param rounds measured rounds of each load
- * @param only names of the loads; empty: all
- * @param keys of the load {@code memory}
- * @param gigabytes written before {@code defragment} and in {@code holes}
- * @param heapMebibytes largest heap of our store
- * @param json whether the result is JSON instead of a table
+ * @param jdk the JDK that runs Myriad's store
+ * @param build the directory with its jars
+ * @param peers the directory with upstream's programs
+ * @param directory the directory for data
+ * @param rounds the number of measured rounds per workload
+ * @param only the workloads to run; empty for all
+ * @param keys the number of keys in the workload {@code memory}
+ * @param gigabytes the amount of data in the workloads {@code defragment} and {@code holes}
+ * @param heapMebibytes the maximum heap of Myriad's store
+ * @param json whether to print JSON instead of a table
  */
 record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Set<String> only, int keys,
         int gigabytes, int heapMebibytes, boolean json) {
 
-    /** Reads the command's arguments. */
+    /** Parses the command line. */
     static Settings parse(String... arguments) {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         int rounds = 3;
@@ -55,7 +55,7 @@ record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Se
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // Reported below.
         }
         throw new IllegalArgumentException(flag + ": a number from 1 to " + max + " is expected");
     }

@@ -14,14 +14,14 @@ import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.PutResponse;
 
 /**
- * Puts at a steady rate, whatever the answers do.
+ * Sends puts at a fixed rate without waiting for responses (open loop).
  *
- * @param keys how many different keys there are, taken in turn
+ * @param keys the number of distinct keys, which are written in turn
  */
 record SteadyPuts(int perSecond, int keys, int valueBytes) {
     private static final int PUTS_AT_A_TIME = 1000;
 
-    /** @param going whether there is to be another one; there is at least a second of them */
+    /** @param going whether to continue; the load runs for at least one second */
     Latencies run(ManagedChannel channel, BooleanSupplier going) throws InterruptedException {
         KVGrpc.KVStub store = KVGrpc.newStub(channel);
         ByteString value = ByteString.copyFrom(new byte[valueBytes]);
@@ -34,7 +34,7 @@ record SteadyPuts(int perSecond, int keys, int valueBytes) {
                 LockSupport.parkNanos(wait);
             }
             waiting.acquire();
-            // From when it was due: what waits behind a stop counts.
+            // Measure from the scheduled time, so that a stall counts for all delayed puts (no coordinated omission).
             store.put(PutRequest.newBuilder().setKey(Filler.key("put/", i % keys)).setValue(value).build(),
                     new StreamObserver<>() {
                         @Override

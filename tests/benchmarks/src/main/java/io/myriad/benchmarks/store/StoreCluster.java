@@ -19,7 +19,7 @@ import io.myriad.store.api.RangeRequest;
 import io.myriad.testing.Directories;
 import io.myriad.testing.FreePorts;
 
-/** The members of one store, etcd's or ours, as processes on the loopback. */
+/** A cluster of etcd or Myriad store processes on the loopback interface. */
 final class StoreCluster implements AutoCloseable {
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int STOP_SECONDS = 30;
@@ -115,7 +115,7 @@ final class StoreCluster implements AutoCloseable {
                 .flowControlWindow(4 << 20).build();
     }
 
-    /** Ends the processes and starts them again; seconds from the start to the first linearizable read. */
+    /** Restarts all members; returns the seconds from their start to the first linearizable read. */
     double restart() throws IOException, InterruptedException {
         stopProcesses();
         long began = System.nanoTime();
@@ -127,12 +127,12 @@ final class StoreCluster implements AutoCloseable {
         return name;
     }
 
-    /** As etcd's tools take them. */
+    /** Returns the client endpoints in the format of etcd's {@code --endpoints}. */
     String endpoints() {
         return String.join(",", ports.stream().map(port -> "127.0.0.1:" + port).toList());
     }
 
-    /** Where the first member takes calls. */
+    /** Returns the client port of the first member. */
     int port() {
         return ports.getFirst();
     }

@@ -10,12 +10,12 @@ import java.util.Map;
 /** The command {@code tests/benchmarks/store}. */
 public final class StoreNumbers {
 
-    /** A JVM compiles what it runs often: what is measured is the store as it is after the first minute. */
+    /** Unmeasured rounds that let the JIT compiler warm up the store. */
     private static final int WARM_UP_ROUNDS = 4;
 
     private StoreNumbers() {}
 
-    /** Runs the loads and prints what came out. */
+    /** Runs the workloads and prints the results. */
     public static void main(String[] arguments) throws Exception {
         Settings settings;
         try {
@@ -61,7 +61,10 @@ public final class StoreNumbers {
         }
     }
 
-    /** What the loads' own clients take, both stores lack; etcd's {@code benchmark} is a process beside. */
+    /**
+     * Returns the CPU time of this process, which the load generators take from the store under test. It excludes
+     * etcd's {@code benchmark}, which is a separate process.
+     */
     private static Duration ownProcessorTime() {
         return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }

@@ -7,13 +7,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** The parts of a load, each in a thread of its own. */
+/** Runs the tasks of a workload in parallel, each on its own thread. */
 final class Together {
     private static final long LIMIT_SECONDS = 300;
 
     private Together() {}
 
-    /** Returns when all have ended. The first that fails, or is not done in time, is an exception here. */
+    /** Waits until all tasks have finished. Throws if one fails or times out. */
     static void run(List<? extends Callable<Void>> parts) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(parts.size());
         try {

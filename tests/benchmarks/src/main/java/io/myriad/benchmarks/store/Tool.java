@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 import io.grpc.ManagedChannel;
 
-/** etcd's {@code benchmark}, and what it prints. */
+/** Runs etcd's {@code benchmark} tool and parses its output. */
 final class Tool {
     private static final Pattern RATE = Pattern.compile("Requests/sec:\\s+([0-9.]+)");
     private static final Pattern P50 = Pattern.compile("50% in ([0-9.]+) secs");

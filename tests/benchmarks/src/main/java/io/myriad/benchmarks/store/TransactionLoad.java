@@ -22,7 +22,10 @@ import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
 
-/** What kube-apiserver writes with: if the key is as it was seen, put it; else get it. Each client has a key of its own, and one request at a time. */
+/**
+ * The transaction that kube-apiserver uses for updates: put the key if its mod revision is unchanged, otherwise get it.
+ * Each client has its own key and one request in flight.
+ */
 final class TransactionLoad implements Load.Run {
     private final int clients;
     private final int connections;
@@ -78,7 +81,7 @@ final class TransactionLoad implements Load.Run {
         }
     }
 
-    /** A connection and its part of the clients. */
+    /** A connection and the clients that share it. */
     private final class Connection implements Callable<Void>, Messages.Consumer {
         private final BareCalls calls;
         private final AtomicInteger left;

@@ -18,7 +18,10 @@ import io.myriad.store.api.WatchRequest;
 import io.myriad.store.api.WatchResponse;
 import io.myriad.store.api.mvcc.Event;
 
-/** Many watchers, each of a prefix of its own, and puts at a steady rate: the time from sending a put to having its event. */
+/**
+ * Measures the latency from a put to its watch event, with many watchers on distinct prefixes and puts at a steady
+ * rate.
+ */
 final class WatchLoad implements Load.Run {
     private final int watchers;
     private final int streams;
@@ -116,7 +119,7 @@ final class WatchLoad implements Load.Run {
         }
     }
 
-    /** Answers to puts are only counted: one that failed has no event. */
+    /** Only counts the responses to puts; a failed put shows up as a missing event. */
     private static final class Answers implements BareCalls.Receiver {
         private int ended;
 

@@ -1,7 +1,7 @@
 /**
- * The store beside the real etcd.
+ * Benchmarks that compare the store with etcd.
  *
- * <p>The command is {@code tests/benchmarks/store}; its figures are kept in {@code docs/performance/store.md}.
+ * <p>The command is {@code tests/benchmarks/store}; its results are in {@code docs/performance/store.md}.
  */
 @NullMarked
 package io.myriad.benchmarks.store;
