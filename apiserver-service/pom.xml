@@ -26,6 +26,11 @@
       <groupId>io.myriad</groupId>
       <artifactId>api-model</artifactId>
     </dependency>
+    <!-- Reads the kubeconfig of the audit webhook. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>control-runtime</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>store-api</artifactId>

@@ -30,21 +30,32 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- For 'myriad bench', which runs with the services' libraries: not in the command's own jar. -->
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>control-runtime</artifactId>
-      <scope>provided</scope>
+    </dependency>
+    <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http2</artifactId>
-      <scope>provided</scope>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
-      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
     </dependency>
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
@@ -98,6 +109,7 @@
                 </filter>
               </filters>
               <transformers combine.self="override">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.myriad.cli.Myriad</mainClass>
                   <manifestEntries>

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.SecretFiles;
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
@@ -108,7 +107,6 @@ final class CertificatesCommand implements Action {
         }
         Path serviceAccount = Path.of(environment.getOrDefault(SERVICE_ACCOUNT_VARIABLE, SERVICE_ACCOUNT));
         String url = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-        return new SecretFiles(ApiClient.ofPod(url, serviceAccount),
-                Files.readString(serviceAccount.resolve("namespace")).strip(), name);
+        return SecretFiles.inPod(url, serviceAccount, name);
     }
 }

@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.api.ApiClient;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.cli.api.Management;
 import io.myriad.cli.api.NodeCount;
+import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.AllInOneArguments;
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Cluster;
@@ -32,6 +34,11 @@ import io.myriad.cli.process.ProcessExit;
 import io.myriad.cli.process.Supervisor;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.terminal.Progress;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 
 /**
@@ -206,31 +213,39 @@ final class Lifecycle {
             return;
         }
         progress.step("Waiting for " + nodes(wanted) + " to be ready", step -> {
-            ApiClient client = ApiClient.of(cluster);
-            long deadlineNanos = System.nanoTime() + limit.toNanos();
-            int ready = 0;
-            while (true) {
-                long startNanos = System.nanoTime();
-                String problem = "";
-                try {
-                    ready = NodeCount.of(client).ready();
-                } catch (IOException unanswered) {
-                    // A busy API server answers late, or closes connections whose handshake takes long.
-                    problem = " (" + unanswered.getMessage() + ")";
-                }
-                if (ready >= wanted) {
-                    return "";
-                }
-                step.detail("(" + ready + ")");
-                failOnExit(exits);
-                if (System.nanoTime() > deadlineNanos) {
-                    throw new UserError("after " + limit.toSeconds() + " s only " + ready + " of "
-                            + nodes(wanted) + " are ready" + problem
-                            + logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
-                }
-                pauseAfterPoll(startNanos);
+            try (ApiClient client = AdminClients.of(cluster)) {
+                pollNodes(client, exits, limit, step);
             }
+            return "";
         });
+    }
+
+    private void pollNodes(ApiClient client, int exits, Duration limit, Progress.Step step)
+            throws IOException, InterruptedException {
+        int wanted = cluster.size().nodes();
+        long deadlineNanos = System.nanoTime() + limit.toNanos();
+        int ready = 0;
+        while (true) {
+            long startNanos = System.nanoTime();
+            String problem = "";
+            try {
+                ready = NodeCount.of(client).ready();
+            } catch (StatusException | TransportException unanswered) {
+                // A busy API server answers late, or closes connections whose handshake takes long.
+                problem = " (" + unanswered.getMessage() + ")";
+            }
+            if (ready >= wanted) {
+                return;
+            }
+            step.detail("(" + ready + ")");
+            failOnExit(exits);
+            if (System.nanoTime() > deadlineNanos) {
+                throw new UserError("after " + limit.toSeconds() + " s only " + ready + " of "
+                        + nodes(wanted) + " are ready" + problem
+                        + logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
+            }
+            pauseAfterPoll(startNanos);
+        }
     }
 
     /** Asking must not take the processor from those who are to answer. */
@@ -436,15 +451,26 @@ final class Lifecycle {
 
     /** Nobody plays these nodes any more; as with a machine that was switched off for good, its administrator removes it. */
     private void deleteNodesFrom(int first) throws IOException, InterruptedException {
-        ApiClient client = ApiClient.of(cluster);
-        List<String> gone = NodeCount.names(client).stream().filter(name -> isBeyond(name, first)).toList();
-        if (!gone.isEmpty()) {
-            progress.step("Deleting " + nodes(gone.size()), step -> {
-                for (String name : gone) {
-                    client.delete("/api/v1/nodes/" + name);
-                }
-                return "";
-            });
+        try (ApiClient client = AdminClients.of(cluster)) {
+            List<String> gone = NodeCount.names(client).stream().filter(name -> isBeyond(name, first)).toList();
+            if (!gone.isEmpty()) {
+                progress.step("Deleting " + nodes(gone.size()), step -> {
+                    for (String name : gone) {
+                        deleteNode(client, name);
+                    }
+                    return "";
+                });
+            }
+        }
+    }
+
+    private static void deleteNode(ApiClient client, String name) {
+        try {
+            client.send(ApiRequest.of("DELETE", ApiPath.of(Resources.NODES).named(name).text()));
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
+            }
         }
     }
 

@@ -12,7 +12,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+import io.myriad.api.StatusException;
 import io.myriad.cli.error.UserError;
+import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 
@@ -25,6 +27,7 @@ public final class Myriad {
 
     /** Runs one command. */
     public static void main(String... arguments) {
+        configureLibraries();
         Thread command = Thread.currentThread();
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(command, ended), "interrupt"));
@@ -35,6 +38,16 @@ public final class Myriad {
             ended.countDown();
         }
         System.exit(exitCode);
+    }
+
+    /** Keeps libraries from logging to the terminal, and from setup work that a short-lived process does not need. */
+    private static void configureLibraries() {
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
+        System.setProperty("io.netty.noUnsafe", "true");
+        System.setProperty("io.netty.jfr.enabled", "false");
+        System.setProperty("io.netty.allocator.type", "unpooled");
+        System.setProperty("io.netty.leakDetection.level", "disabled");
     }
 
     /** On Ctrl-C the command is interrupted as any thread is, and has time to take back what it has begun. */
@@ -84,7 +97,7 @@ public final class Myriad {
             return failed(session, describe(e) + " (see '" + command + " --help')", e);
         } catch (ProgramFailure e) {
             return e.exitCode();
-        } catch (UserError e) {
+        } catch (UserError | StatusException | TransportException e) {
             return failed(session, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             return failed(session, FileErrors.describe(e), e);

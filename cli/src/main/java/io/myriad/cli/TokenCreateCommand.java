@@ -9,14 +9,15 @@ import java.util.Optional;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
+import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
+import io.myriad.control.client.ApiClient;
 
 /** {@code token create}. */
 final class TokenCreateCommand implements Action {
@@ -27,9 +28,12 @@ final class TokenCreateCommand implements Action {
         Duration valid = Durations.parse(ttl).orElseThrow(() -> new UserError(
                 Commands.TTL + ": '" + ttl + "' is not valid: must be a duration such as 30m or 24h; 0 for no end"));
         Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
-        BootstrapToken token = new BootstrapTokens(ApiClient.of(cluster)).create(
-                valid.isZero() ? Optional.empty() : Optional.of(TokenListCommand.seconds(session).plus(valid)),
-                session.random());
+        BootstrapToken token;
+        try (ApiClient client = AdminClients.of(cluster)) {
+            token = new BootstrapTokens(client).create(
+                    valid.isZero() ? Optional.empty() : Optional.of(TokenListCommand.seconds(session).plus(valid)),
+                    session.random());
+        }
         String join = joinCommand(cluster, token);
         if (!cluster.isJoinable()) {
             session.progress().line("The API server listens on " + cluster.listen()

@@ -4,11 +4,12 @@ import java.io.IOException;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
+import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.error.UserError;
+import io.myriad.control.client.ApiClient;
 
 /** {@code token delete TOKEN}. */
 final class TokenDeleteCommand implements Action {
@@ -19,6 +20,8 @@ final class TokenDeleteCommand implements Action {
         String id = BootstrapToken.id(argument).orElseThrow(() -> new UserError("'" + argument
                 + "' is not a token: must be an id of 6 lower-case letters and digits, such as abcdef, or a whole token, such as abcdef.0123456789abcdef"));
         Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
-        new BootstrapTokens(ApiClient.of(cluster)).delete(id);
+        try (ApiClient client = AdminClients.of(cluster)) {
+            new BootstrapTokens(client).delete(id);
+        }
     }
 }

@@ -10,13 +10,14 @@ import java.util.Map;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.ApiClient;
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
+import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
 import io.myriad.cli.terminal.TextTable;
+import io.myriad.control.client.ApiClient;
 
 /** {@code token list}. */
 final class TokenListCommand implements Action {
@@ -24,7 +25,10 @@ final class TokenListCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
-        List<BootstrapToken> tokens = new BootstrapTokens(ApiClient.of(cluster)).list();
+        List<BootstrapToken> tokens;
+        try (ApiClient client = AdminClients.of(cluster)) {
+            tokens = new BootstrapTokens(client).list();
+        }
         switch (Commands.output(arguments)) {
             case json ->
                 session.terminal().out().println(Json.of(tokens.stream().map(TokenListCommand::json).toList()));

@@ -11,11 +11,13 @@ import java.util.Map;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.ApiClient;
+import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Terminal;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,7 +32,6 @@ final class TrainCommand implements Action {
     private static final Duration CACHE_LIMIT = Duration.ofMinutes(5);
     private static final Duration PODS_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final int BODY_LIMIT_BYTES = 1 << 20;
     private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
     /** How many pods run; tests need no services that are fast from the start. */
     private static final String PODS_VARIABLE = "MYRIAD_TRAINING_PODS";
@@ -49,8 +50,8 @@ final class TrainCommand implements Action {
         Session training = new Session(silent, environment, session.java(), session.clock(), session.random());
         require(Myriad.run(training, "create", "cluster", "--name", NAME, "--nodes", Integer.toString(NODES)));
         ClusterState state = training.clusters().load(NAME);
-        try {
-            runPods(ApiClient.of(state.cluster()), session.environment().getOrDefault(PODS_VARIABLE, PODS));
+        try (ApiClient client = AdminClients.of(state.cluster())) {
+            runPods(client, session.environment().getOrDefault(PODS_VARIABLE, PODS));
             require(Myriad.run(training, "get", "clusters"));
             require(Myriad.run(training, "status", "--name", NAME));
             require(Myriad.run(training, "logs", "apiserver", "--name", NAME));
@@ -66,11 +67,12 @@ final class TrainCommand implements Action {
             if (deployment == null) {
                 throw new IllegalStateException("training-deployment.json is not on the class path");
             }
-            client.create(DEPLOYMENTS, new String(deployment.readAllBytes(), UTF_8)
-                    .replace("\"replicas\": " + PODS, "\"replicas\": " + pods).getBytes(UTF_8));
+            client.send(ApiRequest.of("POST", DEPLOYMENTS).withBody(ApiRequest.JSON,
+                    new String(deployment.readAllBytes(), UTF_8)
+                            .replace("\"replicas\": " + PODS, "\"replicas\": " + pods).getBytes(UTF_8)));
         }
         long deadlineNanos = System.nanoTime() + PODS_LIMIT.toNanos();
-        while (!client.get(DEPLOYMENTS, body -> new String(body.readNBytes(BODY_LIMIT_BYTES), UTF_8))
+        while (!new String(client.send(ApiRequest.of("GET", DEPLOYMENTS)).body(), UTF_8)
                 .contains("\"readyReplicas\":" + pods + ",") && System.nanoTime() < deadlineNanos) {
             Thread.sleep(POLL_INTERVAL);
         }

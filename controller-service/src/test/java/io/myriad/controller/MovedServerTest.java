@@ -93,7 +93,7 @@ class MovedServerTest {
             int port = first.getAddress().getPort();
             ClientOptions options = new ClientOptions(List.of(URI.create("http://api.test:" + port)), Credentials.NONE,
                     "test",
-                    1, 10, 10, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS), 100, 60_000);
+                    1, 10, 10, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS), 100, null);
             try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
                 ApiClient.await(client.sendAsync(ApiRequest.of("GET", "/readyz")));
                 first.stop(0);

@@ -38,8 +38,9 @@ final class WebhookSink implements AuditSink {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server()).timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
-        if (target.token() != null) {
-            request.header("Authorization", "Bearer " + target.token());
+        String token = target.token().get();
+        if (token != null) {
+            request.header("Authorization", "Bearer " + token);
         }
         double pauseMillis = firstPause.toMillis();
         for (int attempt = 1;; attempt++) {

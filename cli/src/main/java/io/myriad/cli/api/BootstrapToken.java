@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import tools.jackson.databind.JsonNode;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -83,9 +85,10 @@ public record BootstrapToken(String id, String secret, Optional<Instant> expirat
     }
 
     /** The token in a Secret; empty if there is none in it. */
-    static Optional<BootstrapToken> ofSecret(JsonTree object) {
-        Map<String, String> data = object.at("data").texts();
-        data.replaceAll((key, value) -> new String(Base64.getDecoder().decode(value), UTF_8));
+    static Optional<BootstrapToken> ofSecret(JsonNode secret) {
+        Map<String, String> data = new LinkedHashMap<>();
+        secret.path("data").forEachEntry(
+                (key, value) -> data.put(key, new String(Base64.getDecoder().decode(value.asString("")), UTF_8)));
         String expiration = data.getOrDefault("expiration", "");
         List<String> usages = data.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(USAGE) && entry.getValue().equals("true"))

@@ -1,14 +1,18 @@
 package io.myriad.cli.api;
 
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.api.StatusException;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Json;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -29,21 +33,26 @@ public final class BootstrapTokens {
      * @param expiration
      *            when it ends; empty: never
      */
-    public BootstrapToken create(Optional<Instant> expiration, RandomGenerator random) throws IOException {
+    public BootstrapToken create(Optional<Instant> expiration, RandomGenerator random) {
         while (true) {
             BootstrapToken token = BootstrapToken.forNodes(expiration, random);
-            // Another token may have this id.
-            if (client.create(SECRETS, Json.of(token.toSecret()).getBytes(UTF_8))) {
+            try {
+                client.send(ApiRequest.of("POST", SECRETS).withBody(ApiRequest.JSON,
+                        Json.of(token.toSecret()).getBytes(UTF_8)));
                 return token;
+            } catch (StatusException e) {
+                if (e.status().code() != HttpURLConnection.HTTP_CONFLICT) { // Another token has this id.
+                    throw e;
+                }
             }
         }
     }
 
     /** All tokens. */
-    public List<BootstrapToken> list() throws IOException {
-        JsonTree secrets = client.get(SECRETS + "?fieldSelector=type%3D" + BootstrapToken.SECRET_TYPE,
-                JsonTree::read);
-        return secrets.at("items").elements().stream().flatMap(secret -> BootstrapToken.ofSecret(secret).stream())
+    public List<BootstrapToken> list() {
+        JsonNode secrets = client.send(ApiRequest.of("GET", SECRETS)
+                .withQuery("fieldSelector=type%3D" + BootstrapToken.SECRET_TYPE)).tree();
+        return secrets.path("items").valueStream().flatMap(secret -> BootstrapToken.ofSecret(secret).stream())
                 .toList();
     }
 
@@ -53,13 +62,14 @@ public final class BootstrapTokens {
      * @throws UserError
      *             if there is none with this id
      */
-    public void delete(String id) throws IOException {
-        String path = SECRETS + "/" + BootstrapToken.secretName(id);
+    public void delete(String id) {
         try {
-            client.get(path, JsonTree::read);
-        } catch (NoSuchFileException none) {
-            throw new UserError("there is no token with the id '" + id + "'; see 'myriad token list'", none);
+            client.send(ApiRequest.of("DELETE", SECRETS + "/" + BootstrapToken.secretName(id)));
+        } catch (StatusException e) {
+            if (e.status().code() == HttpURLConnection.HTTP_NOT_FOUND) {
+                throw new UserError("there is no token with the id '" + id + "'; see 'myriad token list'", e);
+            }
+            throw e;
         }
-        client.delete(path);
     }
 }

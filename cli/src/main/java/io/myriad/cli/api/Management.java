@@ -8,6 +8,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,15 @@ public final class Management {
         return problem(Management::describe);
     }
 
-    private Optional<String> problem(ApiClient.BodyReader<String> description) {
+    private Optional<String> problem(Function<String, String> description) {
         try {
             HttpURLConnection connection = open("/actuator/health/readiness");
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             InputStream answer = ready ? connection.getInputStream() : connection.getErrorStream();
             try (InputStream body = answer == null ? InputStream.nullInputStream() : answer) {
-                return ready ? Optional.empty() : Optional.of(description.read(body));
+                return ready
+                        ? Optional.empty()
+                        : Optional.of(description.apply(new String(body.readAllBytes(), UTF_8)));
             }
         } catch (IOException notYet) {
             return Optional.of("does not answer at port " + port);
@@ -53,8 +56,7 @@ public final class Management {
     }
 
     /** Details of the parts that are not up, such as {@code leader: none}. */
-    private static String describe(InputStream health) throws IOException {
-        String text = new String(health.readAllBytes(), UTF_8);
+    private static String describe(String text) {
         try {
             Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text); // JSON is YAML
             String details = map(map(root).get("components")).values().stream()

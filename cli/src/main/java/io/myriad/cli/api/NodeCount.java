@@ -1,7 +1,5 @@
 package io.myriad.cli.api;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,6 +7,9 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
+
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
 
 /**
  * How many nodes there are and how many are ready. The server sends a table, a twentieth of the nodes themselves: a short-lived process would take seconds to read ten
@@ -20,7 +21,8 @@ import tools.jackson.core.json.JsonFactory;
  *            those whose condition Ready is true
  */
 public record NodeCount(int total, int ready) {
-    private static final String PATH = "/api/v1/nodes?includeObject=None";
+    private static final ApiRequest TABLE = ApiRequest.of("GET", "/api/v1/nodes").withQuery("includeObject=None")
+            .withAccept(ApiRequest.JSON + ";as=Table;v=v1;g=meta.k8s.io");
     private static final JsonFactory JSON = new JsonFactory();
 
     /**
@@ -34,18 +36,18 @@ public record NodeCount(int total, int ready) {
     public record NodeSummary(String name, boolean ready) {}
 
     /** Counts the nodes. */
-    public static NodeCount of(ApiClient client) throws IOException {
-        List<NodeSummary> nodes = client.getTable(PATH, NodeCount::read);
+    public static NodeCount of(ApiClient client) {
+        List<NodeSummary> nodes = read(client.send(TABLE).body());
         return new NodeCount(nodes.size(), (int) nodes.stream().filter(NodeSummary::ready).count());
     }
 
     /** The names of all nodes. */
-    public static List<String> names(ApiClient client) throws IOException {
-        return client.getTable(PATH, NodeCount::read).stream().map(NodeSummary::name).toList();
+    public static List<String> names(ApiClient client) {
+        return read(client.send(TABLE).body()).stream().map(NodeSummary::name).toList();
     }
 
     /** The nodes of a table, whose first columns are the name and the status, such as {@code Ready,SchedulingDisabled}. */
-    static List<NodeSummary> read(InputStream body) throws IOException {
+    static List<NodeSummary> read(byte[] body) {
         List<NodeSummary> nodes = new ArrayList<>();
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), body)) {
             for (JsonToken next = parser.nextToken(); next != null; next = parser.nextToken()) {

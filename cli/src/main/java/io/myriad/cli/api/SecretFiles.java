@@ -2,46 +2,66 @@ package io.myriad.cli.api;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.certificates.Pem;
-import io.myriad.cli.terminal.Json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A directory of small files that is kept as a Secret, a key per file. Keys have no slash: {@code etcd/ca.crt} is the
- * key {@code etcd_ca.crt}.
+ * A directory of small files that is kept as a Secret of the host cluster, a key per file. Keys have no slash:
+ * {@code etcd/ca.crt} is the key {@code etcd_ca.crt}.
  */
 public final class SecretFiles {
-    private final ApiClient client;
-    private final String namespace;
-    private final String name;
-    private String resourceVersion = "";
+    private static final int RETRIES_MAX = 3;
 
-    /** The files of a Secret, which need not be there yet. */
-    public SecretFiles(ApiClient client, String namespace, String name) {
-        this.client = client;
-        this.namespace = namespace;
+    private final Config config;
+    private final String name;
+    /** Null while the Secret does not exist. */
+    private @Nullable String resourceVersion;
+
+    private SecretFiles(Config config, String name) {
+        this.config = config;
         this.name = name;
+    }
+
+    /**
+     * The files of a Secret in the namespace of this pod. The Secret need not exist yet.
+     *
+     * @param server the URL of the host cluster's API server
+     * @param serviceAccount the directory with the pod's {@code token}, {@code ca.crt} and {@code namespace}
+     */
+    public static SecretFiles inPod(String server, Path serviceAccount, String name) throws IOException {
+        return new SecretFiles(new ConfigBuilder(Config.empty()).withMasterUrl(server)
+                .withCaCertData(
+                        Base64.getEncoder().encodeToString(Files.readAllBytes(serviceAccount.resolve("ca.crt"))))
+                .withOauthToken(Files.readString(serviceAccount.resolve("token")).strip())
+                .withNamespace(Files.readString(serviceAccount.resolve("namespace")).strip())
+                .withUserAgent("myriad").withRequestRetryBackoffLimit(RETRIES_MAX).build(), name);
     }
 
     /** Writes what is in the Secret into a directory. */
     public void download(Path directory) throws IOException {
-        JsonTree secret;
-        try {
-            secret = client.get(path() + "/" + name, JsonTree::read);
-        } catch (NoSuchFileException notThere) {
+        Secret secret = call("read", client -> client.secrets().withName(name).get());
+        if (secret == null) {
             return;
         }
-        resourceVersion = secret.at("metadata").at("resourceVersion").text();
-        for (Map.Entry<String, String> entry : secret.at("data").texts().entrySet()) {
+        resourceVersion = secret.getMetadata().getResourceVersion();
+        for (Map.Entry<String, String> entry : secret.getData().entrySet()) {
             Path file = directory.resolve(entry.getKey().replace('_', '/')).normalize();
             if (!file.startsWith(directory)) {
                 throw new IOException("Secret " + name + " has the invalid key " + entry.getKey());
@@ -54,32 +74,41 @@ public final class SecretFiles {
     /**
      * Makes the Secret hold what is in the directory.
      *
-     * @throws IOException also if somebody else has changed the Secret since {@link #download}
+     * @throws IOException also if somebody else has created or changed the Secret since {@link #download}
      */
     public void upload(Path directory) throws IOException {
-        Map<String, Object> data = new TreeMap<>();
+        Map<String, String> data = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 data.put(directory.relativize(file).toString().replace('/', '_'),
                         Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
             }
         }
-        Map<String, Object> metadata = new LinkedHashMap<>(Map.of("name", name, "namespace", namespace));
-        if (!resourceVersion.isEmpty()) {
-            metadata.put("resourceVersion", resourceVersion);
-        }
-        Map<String, Object> secret = Map.of("apiVersion", "v1", "kind", "Secret", "type", "Opaque", "metadata",
-                metadata,
-                "data", data);
-        byte[] json = Json.of(secret).getBytes(UTF_8);
-        if (resourceVersion.isEmpty()) {
-            client.create(path(), json);
-        } else {
-            client.replace(path() + "/" + name, json);
+        Secret secret = new SecretBuilder().withNewMetadata().withName(name).withNamespace(config.getNamespace())
+                .withResourceVersion(resourceVersion).endMetadata().withType("Opaque").withData(data).build();
+        call("write", client -> resourceVersion == null
+                ? client.secrets().resource(secret).create()
+                : client.secrets().resource(secret).update());
+    }
+
+    private @Nullable Secret call(String verb, Function<KubernetesClient, @Nullable Secret> request)
+            throws IOException {
+        try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
+            return request.apply(client);
+        } catch (KubernetesClientException e) {
+            throw new IOException("cannot " + verb + " Secret " + name + " at " + config.getMasterUrl() + ": "
+                    + reason(e), e);
         }
     }
 
-    private String path() {
-        return "/api/v1/namespaces/" + namespace + "/secrets";
+    private static String reason(KubernetesClientException failure) {
+        if (failure.getStatus() != null && failure.getStatus().getMessage() != null) {
+            return failure.getStatus().getMessage();
+        }
+        Throwable cause = failure;
+        while (cause.getCause() != null && cause.getCause().getMessage() != null) {
+            cause = cause.getCause();
+        }
+        return String.valueOf(cause.getMessage());
     }
 }

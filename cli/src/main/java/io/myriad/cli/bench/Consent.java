@@ -20,10 +20,11 @@ record Consent(boolean given, PrintStream questions, BufferedReader answers) {
     /**
      * Returns if the server may be loaded.
      *
+     * @param proxied whether a proxy connects to the server, so that even a loopback address may be another machine
      * @throws UserError if it may not
      */
-    void require(URI server) throws IOException {
-        if (given || isLoopback(server)) {
+    void require(URI server, boolean proxied) throws IOException {
+        if (given || (!proxied && isLoopback(server))) {
             return;
         }
         questions.print("Put load on " + server + ", which is not on this machine? Others may depend on it. [y/N] ");

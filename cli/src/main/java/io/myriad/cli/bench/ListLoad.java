@@ -1,15 +1,19 @@
 package io.myriad.cli.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 import io.myriad.cli.terminal.Progress;
+import io.myriad.control.client.ApiClient;
 
 /** Lists all pods, one list after the other. */
 final class ListLoad implements LoadGenerator {
     private static final int WARM_UP_ROUNDS = 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String PODS = "/api/v1/pods";
 
     private enum Format {
         PROTOBUF("protobuf", "application/vnd.kubernetes.protobuf"),
@@ -29,7 +33,7 @@ final class ListLoad implements LoadGenerator {
     public List<Figure> run(Target target, Settings settings, Progress.Step step)
             throws IOException, InterruptedException {
         List<Figure> figures = new ArrayList<>();
-        try (ListClient client = ListClient.connect(target.config())) {
+        try (ApiClient client = target.connectWithoutRetries(TIMEOUT)) {
             for (Format format : Format.values()) {
                 step.detail("as " + format.title);
                 figures.addAll(measure(target, client, format, settings.count(LoadOption.LISTS)));
@@ -38,18 +42,17 @@ final class ListLoad implements LoadGenerator {
         return figures;
     }
 
-    private static List<Figure> measure(Target target, ListClient client, Format format, int lists)
-            throws IOException, InterruptedException {
+    private static List<Figure> measure(Target target, ApiClient client, Format format, int lists) {
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            client.get("/api/v1/pods", format.mediaType);
+            client.getAndDiscard(PODS, format.mediaType);
         }
         Optional<ServerUsage> before = target.usage();
         Latencies latencies = new Latencies();
         long bytes = 0;
         for (int i = 0; i < lists; i++) {
-            ListClient.Answer answer = client.get("/api/v1/pods", format.mediaType);
-            latencies.add(answer.nanos());
-            bytes = answer.bytes();
+            long start = System.nanoTime();
+            bytes = client.getAndDiscard(PODS, format.mediaType);
+            latencies.add(System.nanoTime() - start);
         }
         Optional<ServerUsage> after = target.usage();
         List<Figure> figures = new ArrayList<>(latencies.figures(format.title, ServiceLevel.LIST));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -11,52 +12,41 @@ import java.util.random.RandomGenerator;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
-import io.myriad.control.client.KubeConfig;
 
 /** The API server that is loaded. */
 final class Target implements AutoCloseable {
-    static final String USER_AGENT = "myriad-bench";
+    private static final String USER_AGENT = "myriad-bench";
     /** Servers accept a hundred on a connection. */
     private static final int STREAMS_PER_CONNECTION = 90;
 
     private final List<Path> kubeconfig;
-    private final KubeConfig config;
+    private final ClientOptions options;
     private final RandomGenerator random;
     private final ApiClient client;
 
-    private Target(List<Path> kubeconfig, KubeConfig config, RandomGenerator random) {
+    private Target(List<Path> kubeconfig, ClientOptions options, RandomGenerator random) {
         this.kubeconfig = kubeconfig;
-        this.config = config;
+        this.options = options;
         this.random = random;
         this.client = connect(1);
     }
 
     /** The server of a kubeconfig's current context. Nothing is sent to it before the user has agreed. */
     static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
-        KubeConfig config;
-        try {
-            config = KubeConfig.read(kubeconfig);
-        } catch (IllegalArgumentException e) {
-            throw new UserError(String.valueOf(e.getMessage()), e);
-        }
-        consent.require(config.server());
-        return new Target(kubeconfig, config, random);
+        ClientOptions options = UserKubeconfig.read(kubeconfig, USER_AGENT);
+        consent.require(options.servers().getFirst(), options.proxy() != null);
+        return new Target(kubeconfig, options, random);
     }
 
     URI server() {
-        return config.server();
+        return options.servers().getFirst();
     }
 
     List<Path> kubeconfig() {
         return kubeconfig;
-    }
-
-    KubeConfig config() {
-        return config;
     }
 
     /** A client for what is not measured. */
@@ -71,9 +61,16 @@ final class Target implements AutoCloseable {
 
     /** @param atOnce how many requests it sends at once, and how many watches it opens at once */
     ApiClient connect(int connections, int atOnce) {
-        return ApiClient.create(ClientOptions.of(config, List.of(), USER_AGENT)
+        return ApiClient.create(options
                 .withConnections(connections).withRequestsMax(atOnce)
                 .withStreamsPerConnection(STREAMS_PER_CONNECTION),
+                new CompositeMeterRegistry());
+    }
+
+    /** A client with one connection that does not retry, so that each measurement is of one request. */
+    ApiClient connectWithoutRetries(Duration timeout) {
+        return ApiClient.create(
+                options.withConnections(1).withRetriesMax(0).withRequestTimeoutMillis(timeout.toMillis()),
                 new CompositeMeterRegistry());
     }
 

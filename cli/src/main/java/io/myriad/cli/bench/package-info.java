@@ -1,6 +1,10 @@
 /**
- * The load of {@code myriad bench}. It runs in a JVM of its own, which has the services' libraries and more memory than the command. The command itself uses only
- * {@link io.myriad.cli.bench.Load} and {@link io.myriad.cli.bench.LoadOption}, which say what users can ask for.
+ * The load generator of {@code myriad bench}. It is part of the command line, not of {@code tests/benchmarks}, because
+ * users run it against any cluster; the benchmarks are for developers and are not shipped.
+ *
+ * <p>It runs in a JVM of its own, with more memory than the command. The command uses only the classes that describe
+ * what users can ask for: {@link io.myriad.cli.bench.Load}, {@link io.myriad.cli.bench.LoadOption} and
+ * {@link io.myriad.cli.bench.Settings}.
  */
 @NullMarked
 package io.myriad.cli.bench;

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-import io.myriad.cli.api.ApiClient;
+import io.myriad.api.StatusException;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.process.ProcessIdentity;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.TransportException;
 
 /**
  * The real etcd and kube-apiserver, on free ports of the loopback interface. They end with this process, however that ends, and when they take too much memory.
@@ -74,7 +77,9 @@ public final class UpstreamServer implements AutoCloseable {
                 "--service-account-signing-key-file=" + pki.serviceAccountKey(),
                 "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text()));
         Thread.ofPlatform().daemon().name("memory").start(this::limitMemory);
-        awaitReady(ApiClient.of(pki, List.of(url)));
+        try (ApiClient admin = AdminClients.of(pki, List.of(url))) {
+            awaitReady(admin);
+        }
     }
 
     private void run(List<String> program) throws IOException {
@@ -94,9 +99,9 @@ public final class UpstreamServer implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + START_LIMIT.toNanos();
         while (true) {
             try {
-                client.get("/readyz", body -> "");
+                client.send(ApiRequest.of("GET", "/readyz"));
                 return;
-            } catch (IOException notYet) {
+            } catch (StatusException | TransportException notYet) {
                 if (System.nanoTime() > deadlineNanos || !processes.stream().allMatch(Process::isAlive)) {
                     List<String> lines = Files.readAllLines(log());
                     throw new UserError("the real kube-apiserver is not ready (" + notYet.getMessage()

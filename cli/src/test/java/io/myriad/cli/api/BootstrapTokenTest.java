@@ -1,6 +1,5 @@
 package io.myriad.cli.api;
 
-import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,10 +8,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.cli.terminal.Json;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class BootstrapTokenTest {
@@ -52,7 +52,7 @@ final class BootstrapTokenTest {
         assertThat(BootstrapToken.id(text)).isEmpty();
     }
 
-    private static JsonTree tree(String json) throws Exception {
-        return JsonTree.read(new ByteArrayInputStream(json.getBytes(UTF_8)));
+    private static JsonNode tree(String json) {
+        return JsonMapper.shared().readTree(json);
     }
 }

@@ -1,7 +1,5 @@
 package io.myriad.cli.api;
 
-import java.io.ByteArrayInputStream;
-
 import org.junit.jupiter.api.Test;
 
 import io.myriad.cli.api.NodeCount.NodeSummary;
@@ -21,14 +19,14 @@ final class NodeCountTest {
                  {"cells":["node-3","Unknown"],"object":null}]}
                 """;
 
-        assertThat(NodeCount.read(new ByteArrayInputStream(table.getBytes(UTF_8)))).containsExactly(
+        assertThat(NodeCount.read(table.getBytes(UTF_8))).containsExactly(
                 new NodeSummary("node-0", true), new NodeSummary("node-1", false), new NodeSummary("node-2", true),
                 new NodeSummary("node-3", false));
     }
 
     @Test
     void readsAnEmptyTable() throws Exception {
-        assertThat(NodeCount.read(new ByteArrayInputStream("{\"metadata\":{},\"rows\":[]}".getBytes(UTF_8))))
+        assertThat(NodeCount.read("{\"metadata\":{},\"rows\":[]}".getBytes(UTF_8)))
                 .isEmpty();
     }
 }

@@ -42,6 +42,7 @@ final class SecretFilesTest {
         pod = Files.createDirectory(directory.resolve("pod"));
         Files.writeString(pod.resolve("ca.crt"), authority.credential().certificatePem());
         Files.writeString(pod.resolve("token"), "abc\n");
+        Files.writeString(pod.resolve("namespace"), "ns\n");
         server.setHttpsConfigurator(
                 new HttpsConfigurator(tls(authority.issueServer("kubernetes", List.of("127.0.0.1")))));
         server.createContext("/api/v1/namespaces/ns/secrets", this::handle);
@@ -73,7 +74,7 @@ final class SecretFilesTest {
 
         assertThat(requests).containsExactly("GET /pki Bearer abc", "POST  Bearer abc", "GET /pki Bearer abc",
                 "PUT /pki Bearer abc");
-        assertThat(secret).contains("\"etcd_ca.crt\"", "\"new\"", "\"resourceVersion\": \"7\"");
+        assertThat(secret).contains("\"etcd_ca.crt\"", "\"new\"", "\"resourceVersion\":\"7\"");
     }
 
     @Test
@@ -86,7 +87,7 @@ final class SecretFilesTest {
     }
 
     private SecretFiles files() throws IOException {
-        return new SecretFiles(ApiClient.ofPod("https://127.0.0.1:" + server.getAddress().getPort(), pod), "ns", "pki");
+        return SecretFiles.inPod("https://127.0.0.1:" + server.getAddress().getPort(), pod, "pki");
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -100,7 +101,7 @@ final class SecretFilesTest {
             default -> 200;
         };
         if (!body.isEmpty()) {
-            secret = body.replace("\"metadata\": {", "\"metadata\": {\"resourceVersion\": \"7\",");
+            secret = body.replace("\"name\":\"pki\"", "\"name\":\"pki\",\"resourceVersion\":\"7\"");
         }
         byte[] answer = (code == 404 ? "{}" : secret).getBytes(UTF_8);
         exchange.sendResponseHeaders(code, answer.length);

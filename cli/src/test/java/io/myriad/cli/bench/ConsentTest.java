@@ -32,7 +32,7 @@ final class ConsentTest {
     @ValueSource(strings = {"https://127.0.0.1:6443", "https://127.1.2.3", "https://[::1]:6443",
             "https://localhost:6443"})
     void loadsTheLoopbackWithoutAQuestion(String server) throws IOException {
-        consent(false, "").require(URI.create(server));
+        consent(false, "").require(URI.create(server), false);
 
         assertThat(questions.toString(UTF_8)).isEmpty();
     }
@@ -41,23 +41,29 @@ final class ConsentTest {
     @ValueSource(strings = {"https://api.example:6443", "https://192.0.2.10:6443", "https://0.0.0.0:6443",
             "https://[2001:db8::1]:6443", "https://localhost.example", "https://127.0.0.1.example"})
     void asksBeforeItLoadsAnotherServer(String server) {
-        assertThatThrownBy(() -> consent(false, "\n").require(URI.create(server))).isInstanceOf(UserError.class)
+        assertThatThrownBy(() -> consent(false, "\n").require(URI.create(server), false)).isInstanceOf(UserError.class)
                 .hasMessageContaining("nothing was sent to " + server).hasMessageContaining("--yes");
         assertThat(questions.toString(UTF_8)).contains(server);
     }
 
     @Test
     void takesYesForAnAnswer() throws IOException {
-        consent(false, "yes\n").require(ELSEWHERE);
-        consent(false, "Y\n").require(ELSEWHERE);
-        assertThatThrownBy(() -> consent(false, "").require(ELSEWHERE)).isInstanceOf(UserError.class);
-        assertThatThrownBy(() -> consent(false, "yesterday\n").require(ELSEWHERE)).isInstanceOf(UserError.class);
+        consent(false, "yes\n").require(ELSEWHERE, false);
+        consent(false, "Y\n").require(ELSEWHERE, false);
+        assertThatThrownBy(() -> consent(false, "").require(ELSEWHERE, false)).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> consent(false, "yesterday\n").require(ELSEWHERE, false)).isInstanceOf(UserError.class);
     }
 
     @Test
     void doesNotAskWhoHasAgreed() throws IOException {
-        consent(true, "").require(ELSEWHERE);
+        consent(true, "").require(ELSEWHERE, false);
 
         assertThat(questions.toString(UTF_8)).isEmpty();
+    }
+
+    @Test
+    void asksBeforeItLoadsTheLoopbackOfAProxy() {
+        assertThatThrownBy(() -> consent(false, "").require(URI.create("https://127.0.0.1:6443"), true))
+                .isInstanceOf(UserError.class);
     }
 }

@@ -32,7 +32,7 @@ class ControlLoopTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     /** Is sent nothing. */
     private final ApiClient client = ApiClient.create(new ClientOptions(List.of(URI.create("http://127.0.0.1:1")),
-            Credentials.NONE, "test", 1, 1, 1, 1, 0, 1), registry);
+            Credentials.NONE, "test", 1, 1, 1, 1, 0, null), registry);
     private final AtomicLong nanos = new AtomicLong();
     private final List<Runnable> afterStart = new ArrayList<>();
     private final BlockingQueue<String> reconciled = new LinkedBlockingQueue<>();

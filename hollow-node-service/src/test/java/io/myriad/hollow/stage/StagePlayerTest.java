@@ -63,7 +63,7 @@ class StagePlayerTest {
         server.start();
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         client = ApiClient.create(
-                new ClientOptions(List.of(url), Credentials.NONE, "test", 1, 10, 10, 10_000, 100, 60_000),
+                new ClientOptions(List.of(url), Credentials.NONE, "test", 1, 10, 10, 10_000, 100, null),
                 new SimpleMeterRegistry());
         events = new EventRecorder(client, EventRecorder.Api.CORE, "kubelet", "", InstantSource.system(),
                 new SimpleMeterRegistry());

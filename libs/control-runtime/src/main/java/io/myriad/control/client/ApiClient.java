@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -80,6 +81,14 @@ public final class ApiClient implements AutoCloseable {
     /** Sends a request and waits for the answer. */
     public ApiResponse send(ApiRequest request) {
         return await(sendAsync(request));
+    }
+
+    /** Gets a path without keeping the response body, which may be larger than the heap. Returns its size in bytes. */
+    public long getAndDiscard(String path, String accept) {
+        AtomicLong bytes = new AtomicLong();
+        await(new Exchange(transport, ApiRequest.of("GET", path).withAccept(accept), () -> true,
+                () -> new DiscardingReceiver(bytes)).start());
+        return bytes.get();
     }
 
     /** Waits for a future of this client and throws what it failed with. */

@@ -3,6 +3,8 @@ package io.myriad.control.client;
 import java.net.URI;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * How a client reaches the API.
  *
@@ -16,11 +18,11 @@ import java.util.List;
  * @param requestTimeoutMillis from the sending of a request until the whole answer must be there, retries included; not
  *            for watches
  * @param retriesMax how often a request is sent again at most
- * @param watchSilenceMillis a watch that carries nothing for so long counts as broken; bookmarks come every minute
+ * @param proxy an {@code http} or {@code socks5} proxy that tunnels all connections, or null to connect directly
  */
 public record ClientOptions(List<URI> servers, Credentials credentials, String userAgent, int connections,
         int requestsMax, int streamsPerConnection, long requestTimeoutMillis, int retriesMax,
-        long watchSilenceMillis) {
+        @Nullable URI proxy) {
     /** Less than API servers let wait of one client: 50 requests in each of 6 queues. */
     private static final int REQUESTS_MAX = 200;
 
@@ -33,42 +35,46 @@ public record ClientOptions(List<URI> servers, Credentials credentials, String u
 
     /** The defaults with these servers, or with the kubeconfig's own when the list is empty. */
     public static ClientOptions of(KubeConfig config, List<URI> servers, String userAgent) {
-        return new ClientOptions(servers.isEmpty() ? List.of(config.server()) : servers, config.credentials(),
-                userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, 180_000);
+        return of(servers.isEmpty() ? List.of(config.server()) : servers, config.credentials(), userAgent);
+    }
+
+    /** The defaults with these servers and credentials. */
+    public static ClientOptions of(List<URI> servers, Credentials credentials, String userAgent) {
+        return new ClientOptions(servers, credentials, userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, null);
     }
 
     public ClientOptions withUserAgent(String newUserAgent) {
         return new ClientOptions(servers, credentials, newUserAgent, connections, requestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, watchSilenceMillis);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
     }
 
     public ClientOptions withConnections(int newConnections) {
         return new ClientOptions(servers, credentials, userAgent, newConnections, requestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, watchSilenceMillis);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
     }
 
     public ClientOptions withRequestsMax(int newRequestsMax) {
         return new ClientOptions(servers, credentials, userAgent, connections, newRequestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, watchSilenceMillis);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
     }
 
     public ClientOptions withStreamsPerConnection(int newStreamsPerConnection) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax,
-                newStreamsPerConnection, requestTimeoutMillis, retriesMax, watchSilenceMillis);
+                newStreamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
     }
 
     public ClientOptions withRequestTimeoutMillis(long newRequestTimeoutMillis) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                newRequestTimeoutMillis, retriesMax, watchSilenceMillis);
+                newRequestTimeoutMillis, retriesMax, proxy);
     }
 
     public ClientOptions withRetriesMax(int newRetriesMax) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                requestTimeoutMillis, newRetriesMax, watchSilenceMillis);
+                requestTimeoutMillis, newRetriesMax, proxy);
     }
 
-    public ClientOptions withWatchSilenceMillis(long newWatchSilenceMillis) {
+    public ClientOptions withProxy(@Nullable URI newProxy) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                requestTimeoutMillis, retriesMax, newWatchSilenceMillis);
+                requestTimeoutMillis, retriesMax, newProxy);
     }
 }

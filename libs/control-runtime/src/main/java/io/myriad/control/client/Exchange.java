@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class Exchange implements ConcurrencyLimit.Request {
     private final Transport transport;
     private final ApiRequest request;
     private final BooleanSupplier admitted;
+    private final Supplier<AnswerReceiver> receivers;
     private final long timeoutMillis;
     private final CompletableFuture<ApiResponse> result = new CompletableFuture<>();
     private volatile Transport.@Nullable Attempt running;
@@ -30,6 +32,12 @@ final class Exchange implements ConcurrencyLimit.Request {
 
     /** @param admitted whether the request may be sent; asked before each attempt */
     Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted) {
+        this(transport, request, admitted, AnswerReceiver::new);
+    }
+
+    /** @param receivers creates the receiver of each attempt */
+    Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted, Supplier<AnswerReceiver> receivers) {
+        this.receivers = receivers;
         this.transport = transport;
         this.request = request;
         this.admitted = admitted;
@@ -59,7 +67,7 @@ final class Exchange implements ConcurrencyLimit.Request {
         }
         Transport.Attempt attempt;
         try {
-            attempt = transport.attempt(request);
+            attempt = transport.attempt(request, receivers.get());
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
             return null;

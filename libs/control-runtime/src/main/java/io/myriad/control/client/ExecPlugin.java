@@ -28,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 import io.myriad.certificates.CredentialChain;
-import io.myriad.control.client.KubeConfigFiles.Entry;
 
 /**
  * A kubeconfig's {@code exec} credential plugin, as managed clusters use them. It is run once at first, and again when its
@@ -46,7 +45,7 @@ final class ExecPlugin {
 
     private record Issued(@Nullable String token, @Nullable CredentialChain identity, Instant renewal) {}
 
-    private final Entry exec;
+    private final KubeConfigEntry exec;
     private final ProcessBuilder builder;
     private final InstantSource clock;
     private volatile Issued issued;
@@ -59,14 +58,16 @@ final class ExecPlugin {
      * @throws IOException if it cannot be run, fails, or prints no credentials
      * @throws IllegalArgumentException if its settings are invalid
      */
-    ExecPlugin(Entry exec, Entry cluster, byte @Nullable [] authorities, InstantSource clock) throws IOException {
+    ExecPlugin(KubeConfigEntry exec, KubeConfigEntry cluster, byte @Nullable [] authorities, InstantSource clock)
+            throws IOException {
         this.exec = exec;
         this.builder = builder(exec, cluster, authorities);
         this.clock = clock;
         this.issued = run();
     }
 
-    private static ProcessBuilder builder(Entry exec, Entry cluster, byte @Nullable [] authorities) {
+    private static ProcessBuilder builder(KubeConfigEntry exec, KubeConfigEntry cluster,
+            byte @Nullable [] authorities) {
         String version = exec.required("apiVersion");
         if (!API_VERSIONS.contains(version)) {
             throw exec.invalid("exec: apiVersion " + version + " is not supported");
@@ -96,7 +97,7 @@ final class ExecPlugin {
         return builder;
     }
 
-    private static void describe(Entry cluster, byte @Nullable [] authorities, ObjectNode described) {
+    private static void describe(KubeConfigEntry cluster, byte @Nullable [] authorities, ObjectNode described) {
         described.put("server", cluster.required("server"));
         if (authorities != null) {
             described.put("certificate-authority-data", Base64.getEncoder().encodeToString(authorities));
@@ -111,7 +112,7 @@ final class ExecPlugin {
         }
     }
 
-    private static List<?> list(Entry entry, String key) {
+    private static List<?> list(KubeConfigEntry entry, String key) {
         return entry.values().get(key) instanceof List<?> list ? list : List.of();
     }
 

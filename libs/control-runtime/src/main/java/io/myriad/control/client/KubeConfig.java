@@ -2,26 +2,27 @@ package io.myriad.control.client;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CredentialChain;
-import io.myriad.control.client.KubeConfigFiles.Entry;
 import io.myriad.files.TextFile;
 
 /**
- * Reads the current context of a kubeconfig file: server, certificate authorities, client certificate and key,
+ * The current context of a service's kubeconfig file: server, certificate authorities, client certificate and key,
  * token, and credential plugin. Unsupported settings, such as proxies, are rejected rather than ignored.
  *
  * @param server the server the context names
@@ -40,27 +41,61 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
      * @throws IllegalArgumentException when it is not a usable kubeconfig; the message names what is wrong
      */
     public static KubeConfig read(Path file) throws IOException {
-        return read(List.of(file));
+        return read(file, System::nanoTime, InstantSource.system(), KubeConfig::reject);
     }
 
-    /** Reads several files, merged as kubectl merges them; throws as {@link #read(Path)} does. */
-    public static KubeConfig read(List<Path> files) throws IOException {
-        return read(files, System::nanoTime, InstantSource.system());
+    /**
+     * Reads the file that describes a webhook. Unsupported settings are logged and ignored, since they must not keep a
+     * server from starting; otherwise throws as {@link #read(Path)} does.
+     */
+    public static KubeConfig readWebhook(Path file) throws IOException {
+        return read(file, System::nanoTime, InstantSource.system(),
+                problem -> LoggerFactory.getLogger(KubeConfig.class).warn("{}, ignoring it", problem));
     }
 
-    static KubeConfig read(List<Path> files, LongSupplier nanoTime, InstantSource clock) throws IOException {
-        KubeConfigFiles merged = KubeConfigFiles.read(files);
-        Entry context = merged.currentContext();
-        Entry cluster = merged.named("cluster", context.required("cluster"));
-        String userName = context.text("user");
-        Entry user = userName == null ? new Entry(context.file(), Map.of()) : merged.named("user", userName);
-        cluster.refuse("tls-server-name", "proxy-url");
-        user.refuse("auth-provider", "username", "password", "as", "as-groups");
-        URI server = URI.create(cluster.required("server"));
+    /** The settings of a cluster and a user that were read elsewhere; throws as {@link #read(Path)} does. */
+    public static KubeConfig of(KubeConfigEntry cluster, KubeConfigEntry user) throws IOException {
+        return of(cluster, user, System::nanoTime, InstantSource.system(), KubeConfig::reject);
+    }
+
+    static void reject(String problem) {
+        throw new IllegalArgumentException(problem);
+    }
+
+    static KubeConfig read(Path file, LongSupplier nanoTime, InstantSource clock, Consumer<String> unsupported)
+            throws IOException {
+        KubeConfigEntry document = KubeConfigEntry.read(file);
+        KubeConfigEntry context = document.named("context", document.text("current-context"));
+        String user = context.text("user");
+        return of(document.named("cluster", context.text("cluster")),
+                user == null ? new KubeConfigEntry(file, Map.of()) : document.named("user", user), nanoTime, clock,
+                unsupported);
+    }
+
+    private static void report(Consumer<String> unsupported, KubeConfigEntry entry, String... keys) {
+        for (String key : keys) {
+            if (entry.isSet(key)) {
+                unsupported.accept(entry.file() + ": " + key + " is not supported");
+            }
+        }
+    }
+
+    private static KubeConfig of(KubeConfigEntry cluster, KubeConfigEntry user, LongSupplier nanoTime,
+            InstantSource clock, Consumer<String> unsupported) throws IOException {
+        report(unsupported, cluster, "tls-server-name", "proxy-url");
+        report(unsupported, user, "auth-provider", "username", "password", "as", "as-groups");
+        URI server;
+        try {
+            server = new URI(cluster.required("server"));
+        } catch (URISyntaxException e) {
+            throw cluster.invalid("server is not a URL: " + e.getMessage());
+        }
         byte[] authorities = data(cluster, "certificate-authority");
         boolean unverified = Boolean.TRUE.equals(cluster.values().get("insecure-skip-tls-verify"));
         if (unverified && authorities != null) {
-            throw cluster.invalid("certificate-authority and insecure-skip-tls-verify are mutually exclusive");
+            unsupported
+                    .accept(cluster.file() + ": insecure-skip-tls-verify is not allowed with a certificate-authority");
+            unverified = false;
         }
         TrustManager trust;
         try {
@@ -77,7 +112,7 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         // As in client-go, a token or certificate beside the plugin wins.
         if (user.values().get("exec") instanceof Map<?, ?> exec && credentials.identity().get() == null
                 && credentials.bearerToken().get() == null) {
-            ExecPlugin plugin = new ExecPlugin(new Entry(user.file(), exec), cluster, authorities, clock);
+            ExecPlugin plugin = new ExecPlugin(new KubeConfigEntry(user.file(), exec), cluster, authorities, clock);
             credentials = new Credentials(plugin::identity, trust, plugin::token);
         }
         return new KubeConfig(server, credentials,
@@ -106,7 +141,7 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
     }
 
     /** The bytes that {@code key-data} holds or that the file {@code key} holds; inline data win, as in client-go. */
-    private static byte @Nullable [] data(Entry entry, String key) throws IOException {
+    private static byte @Nullable [] data(KubeConfigEntry entry, String key) throws IOException {
         String inline = entry.text(key + "-data");
         if (inline != null) {
             try {
@@ -119,18 +154,19 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         return path == null ? null : TextFile.readAscii(entry.resolve(path)).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Supplier<@Nullable CredentialChain> identity(Entry user, LongSupplier nanoTime)
+    private static Supplier<@Nullable CredentialChain> identity(KubeConfigEntry user, LongSupplier nanoTime)
             throws IOException, GeneralSecurityException {
         CredentialChain first = identity(user);
         boolean inline = user.text("client-certificate-data") != null && user.text("client-key-data") != null;
         return first == null || inline ? () -> first : new Reread<>(() -> identity(user), nanoTime);
     }
 
-    private static @Nullable CredentialChain identity(Entry user) throws IOException, GeneralSecurityException {
+    private static @Nullable CredentialChain identity(KubeConfigEntry user)
+            throws IOException, GeneralSecurityException {
         return Credentials.identity(data(user, "client-certificate"), data(user, "client-key"));
     }
 
-    private static Supplier<@Nullable String> token(Entry user, LongSupplier nanoTime) {
+    private static Supplier<@Nullable String> token(KubeConfigEntry user, LongSupplier nanoTime) {
         String inline = user.text("token");
         if (inline != null) {
             return () -> inline;

@@ -38,6 +38,8 @@ import io.myriad.control.http.ServerConnection;
  */
 final class Transport implements AutoCloseable {
     private static final long SWEEP_MILLIS = 5_000;
+    /** A watch that receives nothing for this long is broken: servers send a bookmark every minute. */
+    private static final long WATCH_IDLE_TIMEOUT_MILLIS = 180_000;
     private static final byte[] NO_BODY = {};
 
     private final ClientOptions options;
@@ -62,7 +64,7 @@ final class Transport implements AutoCloseable {
         // It needs no closing, so that whoever waits for an answer learns of the end of the connection.
         ThreadFactory threads = Thread.ofVirtual().name("api-client-", 0).factory();
         this.executor = task -> threads.newThread(task).start();
-        this.network = new Network(options.credentials().trust(), executor);
+        this.network = new Network(options.credentials().trust(), options.proxy(), executor);
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
         this.openingWatches = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
@@ -122,11 +124,7 @@ final class Transport implements AutoCloseable {
             long startNanos) {}
 
     /** Sends the request. */
-    Attempt attempt(ApiRequest request) {
-        return attempt(request, new AnswerReceiver());
-    }
-
-    private Attempt attempt(ApiRequest request, AnswerReceiver receiver) {
+    Attempt attempt(ApiRequest request, AnswerReceiver receiver) {
         ServerPool.Server server = servers.current();
         Connections.Connection connection = connections.acquire(server.uri());
         long startNanos = nanoTime();
@@ -355,7 +353,7 @@ final class Transport implements AutoCloseable {
                 return;
             }
             long last = opened == null ? running.startNanos : opened.lastPieceNanos();
-            long limit = opened == null ? options.requestTimeoutMillis() : options.watchSilenceMillis();
+            long limit = opened == null ? options.requestTimeoutMillis() : WATCH_IDLE_TIMEOUT_MILLIS;
             if (nanoTime() - last > TimeUnit.MILLISECONDS.toNanos(limit)) {
                 abandon(running);
             }

@@ -29,14 +29,17 @@ public final class Network {
     private record Tls(@Nullable CredentialChain identity, SslContext context) {}
 
     private final @Nullable TrustManager trust;
+    private final @Nullable URI proxy;
     private final Executor threads;
     private @Nullable Tls tls;
 
     /**
      * @param trust decides about servers' certificates; null for the JDK's authorities
+     * @param proxy an {@code http} or {@code socks5} proxy, or null
      * @param threads runs receivers, which may block
      */
-    public Network(@Nullable TrustManager trust, Executor threads) {
+    public Network(@Nullable TrustManager trust, @Nullable URI proxy, Executor threads) {
+        this.proxy = proxy;
         this.trust = trust;
         this.threads = threads;
     }
@@ -51,7 +54,7 @@ public final class Network {
      */
     public ServerConnection connect(URI server, @Nullable CredentialChain identity, Runnable sentAway)
             throws SSLException {
-        return new NetworkConnection(server, server.getScheme().equals("https") ? tls(identity) : null,
+        return new NetworkConnection(server, server.getScheme().equals("https") ? tls(identity) : null, proxy,
                 Loops.ALL.next(), threads, sentAway);
     }
 
@@ -65,14 +68,8 @@ public final class Network {
         return known.context;
     }
 
-    /**
-     * The TLS context of a client.
-     *
-     * @param identity the client's certificate and key, or null
-     * @param trust decides about the server's certificate; null for the JDK's authorities
-     * @throws SSLException if certificate or key cannot be used
-     */
-    public static SslContext tls(@Nullable CredentialChain identity, @Nullable TrustManager trust) throws SSLException {
+    private static SslContext tls(@Nullable CredentialChain identity, @Nullable TrustManager trust)
+            throws SSLException {
         SslContextBuilder builder = HttpTls.configure(SslContextBuilder.forClient());
         if (identity != null) {
             builder.keyManager(SingleKeyManager.of(identity));

@@ -38,6 +38,7 @@ final class NetworkConnection implements ServerConnection {
 
     private final URI server;
     private final @Nullable SslContext tls;
+    private final @Nullable URI proxy;
     private final EventLoop loop;
     private final Executor threads;
     private final Runnable sentAway;
@@ -59,19 +60,22 @@ final class NetworkConnection implements ServerConnection {
      * Begins to connect.
      *
      * @param tls null for a server without TLS
+     * @param proxy null to connect directly
      * @param threads runs receivers, which may block
      * @param sentAway called once when the server asks for another connection
      */
-    NetworkConnection(URI server, @Nullable SslContext tls, EventLoop loop, Executor threads, Runnable sentAway) {
+    NetworkConnection(URI server, @Nullable SslContext tls, @Nullable URI proxy, EventLoop loop, Executor threads,
+            Runnable sentAway) {
         this.server = server;
         this.tls = tls;
+        this.proxy = proxy;
         this.loop = loop;
         this.threads = threads;
         this.sentAway = sentAway;
         this.http1 = tls == null;
         // Resolving a name blocks.
         threads.execute(() -> {
-            InetSocketAddress resolved = new InetSocketAddress(host(), port());
+            InetSocketAddress resolved = proxy == null ? new InetSocketAddress(host(), port()) : Proxies.address(proxy);
             loop.execute(() -> resolved(resolved));
         });
     }
@@ -139,7 +143,7 @@ final class NetworkConnection implements ServerConnection {
 
     private void resolved(InetSocketAddress resolved) {
         if (resolved.isUnresolved()) {
-            failToConnect(new ConnectException("lookup " + host() + ": no such host"));
+            failToConnect(new ConnectException("lookup " + resolved.getHostString() + ": no such host"));
             return;
         }
         address = resolved;
@@ -151,15 +155,23 @@ final class NetworkConnection implements ServerConnection {
             return;
         }
         connecting++;
-        new Bootstrap().group(loop).channel(NioSocketChannel.class).option(ChannelOption.TCP_NODELAY, true)
+        Bootstrap bootstrap = new Bootstrap();
+        if (proxy != null) {
+            bootstrap.disableResolver(); // The proxy resolves the server's name.
+        }
+        bootstrap.group(loop).channel(NioSocketChannel.class).option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        if (proxy != null) {
+                            channel.pipeline().addLast(Proxies.handler(proxy, to));
+                        }
                         opened(channel);
                     }
-                }).connect(to).addListener(connected -> {
+                }).connect(proxy == null ? to : InetSocketAddress.createUnresolved(host(), port()))
+                .addListener(connected -> {
                     if (!connected.isSuccess()) {
                         connecting--;
                         failToConnect(connected.cause());

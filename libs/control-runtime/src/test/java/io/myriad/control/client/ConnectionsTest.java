@@ -28,7 +28,7 @@ class ConnectionsTest {
     private final List<Connections.Connection> used = new ArrayList<>();
     /** Two at once, with four requests each. */
     private final Connections connections = new Connections(
-            new ClientOptions(List.of(SERVER), Credentials.NONE, "test", 2, 100, 4, 1_000, 0, 1_000), this::open,
+            new ClientOptions(List.of(SERVER), Credentials.NONE, "test", 2, 100, 4, 1_000, 0, null), this::open,
             now::get);
 
     private static final class FakeConnection implements ServerConnection {

@@ -52,7 +52,7 @@ class Http2ClientTest {
     private ClientOptions options(URI... servers) throws Exception {
         return new ClientOptions(List.of(servers), new Credentials(() -> null,
                 TrustedAuthorities.of(List.of(authority.credential().certificate())), () -> null), "test", 1, 8, 90,
-                20_000, 3, 180_000);
+                20_000, 3, null);
     }
 
     private static ApiClient client(ClientOptions options) {
@@ -285,12 +285,12 @@ class Http2ClientTest {
         first.write(certificate, key);
         Files.writeString(directory.resolve("ca.crt"), authority.credential().certificatePem());
         try (ScriptedHttp2Server server = server("127.0.0.1", 100)) {
-            KubeConfig config = KubeConfig.read(List.of(Files.writeString(directory.resolve("config"), """
+            KubeConfig config = KubeConfig.read(Files.writeString(directory.resolve("config"), """
                     clusters: [{name: c, cluster: {server: "%s", certificate-authority: ca.crt}}]
                     users: [{name: u, user: {client-certificate: client.crt, client-key: client.key}}]
                     contexts: [{name: x, context: {cluster: c, user: u}}]
                     current-context: x
-                    """.formatted(server.uri()))), now::get, java.time.InstantSource.system());
+                    """.formatted(server.uri())), now::get, java.time.InstantSource.system(), KubeConfig::reject);
             try (ApiClient client = client(ClientOptions.of(config, List.of(), "test").withConnections(1))) {
                 assertThat(shown(server, client)).isEqualTo(first.certificate());
                 Files.delete(certificate);

@@ -116,7 +116,7 @@ class KubeConfigTest {
                           "$1" "$WHO" $(wc -l < "$0.runs") '"expirationTimestamp": "2030-01-01T01:00:00Z"'
                         """);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2030-01-01T00:00:00Z"));
-        Credentials credentials = KubeConfig.read(List.of(file), System::nanoTime, now::get).credentials();
+        Credentials credentials = KubeConfig.read(file, System::nanoTime, now::get, KubeConfig::reject).credentials();
 
         now.set(Instant.parse("2030-01-01T00:59:59Z"));
         assertThat(credentials.bearerToken().get()).isEqualTo("first-me-1");
@@ -138,22 +138,17 @@ class KubeConfigTest {
     }
 
     @Test
-    void mergesFilesAsKubectlDoes() throws Exception {
-        Path other = Files.createDirectory(directory.resolve("other"));
-        Files.writeString(other.resolve("token"), "beside its file");
-        List<Path> files = List.of(Files.writeString(directory.resolve("empty"), ""),
-                Files.writeString(directory.resolve("first"),
-                        "clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]"),
-                Files.writeString(other.resolve("second"), """
-                        clusters: [{name: c, cluster: {server: "https://127.0.0.1:2"}}]
-                        contexts: [{name: x, context: {cluster: c, user: u}}]
-                        users: [{name: u, user: {tokenFile: token}}]
-                        current-context: x
-                        """));
+    void ignoresUnsupportedSettingsOnlyForWebhooks() throws Exception {
+        Path file = Files.writeString(directory.resolve("webhook"), """
+                clusters: [{cluster: {server: "https://127.0.0.1:1/events"}}]
+                contexts: [{name: "", context: {user: u}}]
+                users: [{name: u, user: {username: me, token: abc}}]
+                """);
 
-        KubeConfig config = KubeConfig.read(files);
+        KubeConfig config = KubeConfig.readWebhook(file);
 
-        assertThat(config.server()).hasToString("https://127.0.0.1:1");
-        assertThat(config.credentials().bearerToken().get()).isEqualTo("beside its file");
+        assertThat(config.server()).hasToString("https://127.0.0.1:1/events");
+        assertThat(config.credentials().bearerToken().get()).isEqualTo("abc");
+        assertThatThrownBy(() -> KubeConfig.read(file)).hasMessage(file + ": username is not supported");
     }
 }

@@ -65,7 +65,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     /** A client of these servers that is quick to give up. */
     public static ClientOptions options(URI... servers) {
-        return new ClientOptions(List.of(servers), Credentials.NONE, "test", 1, 200, 90, 20_000, 3, 180_000);
+        return new ClientOptions(List.of(servers), Credentials.NONE, "test", 1, 200, 90, 20_000, 3, null);
     }
 
     @Override

@@ -124,7 +124,7 @@ class WriteFenceTest {
         server.start();
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         ClientOptions options = new ClientOptions(List.of(address), Credentials.NONE, "test", 1, 10, 10, 30_000, 5,
-                60_000);
+                null);
         try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
             fence.open();
             ApiRequest request = ApiRequest.of("POST", "/api/v1/namespaces").withBody(ApiRequest.JSON,

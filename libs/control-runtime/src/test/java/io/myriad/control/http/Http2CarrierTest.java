@@ -28,7 +28,7 @@ class Http2CarrierTest {
     @BeforeEach
     void connect() {
         // Never looks up its server, so that it does not connect.
-        NetworkConnection owner = new NetworkConnection(URI.create("https://server.invalid"), null,
+        NetworkConnection owner = new NetworkConnection(URI.create("https://server.invalid"), null, null,
                 channel.eventLoop(), task -> {}, () -> {});
         channel.pipeline().addLast(Http2Carrier.create(AsciiString.of("server.invalid"), owner));
         receive(SETTINGS);

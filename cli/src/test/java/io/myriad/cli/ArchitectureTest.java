@@ -1,0 +1,49 @@
+package io.myriad.cli;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import org.junit.jupiter.api.Test;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+final class ArchitectureTest {
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .importUrl(Myriad.class.getProtectionDomain().getCodeSource().getLocation());
+
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("io.myriad.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void packagesAreLayered() {
+        layeredArchitecture().consideringOnlyDependenciesInLayers()
+                .layer("commands").definedBy("io.myriad.cli")
+                .layer("bench").definedBy("io.myriad.cli.bench")
+                .layer("clusters").definedBy("io.myriad.cli.cluster", "io.myriad.cli.api", "io.myriad.cli.kubeconfig")
+                .layer("base").definedBy("io.myriad.cli.settings", "io.myriad.cli.process", "io.myriad.cli.terminal",
+                        "io.myriad.cli.error")
+                .ensureAllClassesAreContainedInArchitecture()
+                .whereLayer("commands").mayNotBeAccessedByAnyLayer()
+                .whereLayer("bench").mayOnlyBeAccessedByLayers("commands")
+                .whereLayer("clusters").mayOnlyBeAccessedByLayers("commands")
+                .check(CLASSES);
+    }
+
+    /** Loading either library would slow down {@code create cluster}. */
+    @Test
+    void usesNoSpringAndFabric8OnlyForOtherClusters() {
+        noClasses().should().dependOnClassesThat().resideInAPackage("org.springframework..").check(CLASSES);
+        noClasses().that().haveNameNotMatching(".*\\.(UserKubeconfig|SecretFiles)").should().dependOnClassesThat()
+                .resideInAPackage("io.fabric8..").check(CLASSES);
+    }
+
+    /** {@code Management} probes actuators, which are not API servers. */
+    @Test
+    void hasNoApiClientOfItsOwn() {
+        noClasses().that().doNotHaveSimpleName("Management").should().dependOnClassesThat()
+                .haveNameMatching("io\\.netty\\..*|java\\.net\\.http\\..*|.*URLConnection").check(CLASSES);
+    }
+}
