@@ -41,12 +41,12 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
 
 /**
- * {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a separate
- * thread, so that brute force attempts do not delay other requests.
+ * Implements {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a
+ * separate thread, so that brute force attempts do not delay other requests.
  */
 public final class AuthService {
 
-    /** Passwords that may wait to be hashed or checked. */
+    /** Maximum number of passwords queued for hashing or verification. */
     static final int MAX_WAITING_PASSWORDS = 200;
 
     private static final int SECRET_BYTES = 32;
@@ -187,7 +187,7 @@ public final class AuthService {
             responder.fail(StoreError.AUTH_FAILED);
             return;
         }
-        // A token is as old as the password that was shown for it, whatever has changed since.
+        // Issue the token for the auth revision at which the password was checked, even if that has changed since.
         String token = tokens.issue(request.getName(), state);
         if (token == null) {
             responder.fail(Statuses.unknown("auth: token signing attempted with verify-only key"));
@@ -205,7 +205,7 @@ public final class AuthService {
     private void user(byte[] bytes, Responder responder) {
         String name = Methods.parse(AuthUserGetRequest.parser(), bytes).getName();
         read(responder, (state, answer) -> {
-            // Everybody may see himself.
+            // Every user may read their own account.
             boolean own = state.checkUser(answer.caller()) == null && answer.caller().name().equals(name);
             AuthState.Account account = state.account(name);
             StoreError error = own ? null : state.checkRoot(answer.caller());
@@ -235,7 +235,7 @@ public final class AuthService {
     private void role(byte[] bytes, Responder responder) {
         String name = Methods.parse(AuthRoleGetRequest.parser(), bytes).getRole();
         read(responder, (state, answer) -> {
-            // Everybody may see what he may do.
+            // Every user may read the roles granted to them.
             boolean own = state.checkUser(answer.caller()) == null
                     && state.rolesOf(answer.caller().name()).contains(name);
             StoreError error = own ? null : state.checkRoot(answer.caller());
@@ -263,7 +263,7 @@ public final class AuthService {
         });
     }
 
-    /** Hands over the state when it holds everything that was acknowledged before. */
+    /** Runs a query on the auth state after a linearizable read barrier. */
     private void read(Responder responder, BiConsumer<AuthState, Responder> query) {
         member.awaitRead(error -> {
             if (error != null) {

@@ -24,7 +24,7 @@ import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
 
-/** {@code etcdserverpb.Cluster}. */
+/** Implements {@code etcdserverpb.Cluster}. */
 public final class ClusterService {
 
     private final StoreMember member;

@@ -42,7 +42,7 @@ import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
-/** {@code etcdserverpb.Maintenance}. */
+/** Implements {@code etcdserverpb.Maintenance}. */
 public final class MaintenanceService {
 
     private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){0,2}([-+].*)?");
@@ -131,7 +131,8 @@ public final class MaintenanceService {
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(Headers.of(member));
         AlarmOperation.matching(member.machine().alarms(), request)
                 .forEach(each -> response.addAlarms(AlarmOperation.message(each)));
-        // A full disk puts itself out when there is space again; the cluster is not told, because that would take space.
+        // A full disk is reported as a local NOSPACE alarm that clears itself. It is not replicated, because that needs
+        // disk space.
         AlarmMember ofDisk = AlarmMember.newBuilder().setMemberID(member.bootstrap().self().id())
                 .setAlarm(AlarmType.NOSPACE).build();
         if (member.failure() != null && request.getAlarm() != AlarmType.CORRUPT
@@ -142,7 +143,8 @@ public final class MaintenanceService {
     }
 
     private void defragment(byte[] request, Responder responder) {
-        // What was compacted can go when it was written once, and what has gone leaves holes at the checkpoint after that. As with etcd, the answer has no header.
+        // Compacted versions can be removed once a checkpoint contains them, and the next checkpoint frees their pages;
+        // then the file can shrink. As in etcd, the response has no header.
         member.log().requestFirstSnapshot(() -> member.compactions().request(() -> member.log().requestSnapshot(
                 () -> member.defragmentation().request(
                         () -> responder.answer(DefragmentResponse.getDefaultInstance())))));
@@ -188,8 +190,8 @@ public final class MaintenanceService {
     }
 
     /**
-     * There is no older version of this store to go back to, so no version is a target, as etcd answers for those that it cannot be downgraded to; and none is under way that could be
-     * cancelled, which etcd does not call an error.
+     * Handles a Downgrade request. There is no older version to downgrade to, so every target is rejected with etcd's
+     * error for an invalid target. Cancelling succeeds, as it does in etcd when no downgrade is in progress.
      */
     private void downgrade(byte[] request, Responder responder) {
         DowngradeRequest downgrade = Methods.parse(DowngradeRequest.parser(), request);

@@ -22,13 +22,13 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**
- * {@code Maintenance.Snapshot}: this member's state as an etcd database. It is written to an unnamed temporary file
- * and sent from there as fast as the client reads, while entries are applied and requests served. As with etcd, it is
- * the local state, whether there is a leader or not.
+ * Implements {@code Maintenance.Snapshot}: sends this member's state as an etcd database. It is written to an unnamed
+ * temporary file and sent from there as fast as the client reads, while entries are applied and requests served. As in
+ * etcd, it is the local state, whether or not there is a leader.
  */
 final class SnapshotService {
 
-    /** Snapshots that can be under way, each of which takes as much of the disk as the state has bytes. */
+    /** Maximum number of concurrent snapshots. Each needs as much disk space as the state. */
     static final int MAX_SNAPSHOTS = 4;
 
     private static final long FILE_MINIMUM_BYTES = 1 << 20;
@@ -36,7 +36,7 @@ final class SnapshotService {
 
     private final StoreMember member;
     private final Semaphore slots = new Semaphore(MAX_SNAPSHOTS);
-    /** One is written at a time: it takes a processor and the disk. */
+    /** Only one snapshot is written at a time, because it uses a CPU core and the disk. */
     private final ReentrantLock writing = new ReentrantLock();
 
     SnapshotService(StoreMember member) {
@@ -58,7 +58,7 @@ final class SnapshotService {
     private void write(SnapshotStream stream) {
         writing.lock();
         try {
-            // Each version takes some bytes more than its key-value has.
+            // Each version needs some space in addition to its key-value.
             if (!member.disk().hasRoomFor(FILE_MINIMUM_BYTES + 2 * member.footprint().keyValueBytes())) {
                 stream.fail(Statuses.of(StoreError.NO_SPACE));
                 return;
@@ -74,7 +74,7 @@ final class SnapshotService {
 
     private FileChannel file() throws IOException {
         Path path = member.bootstrap().raftDirectory().resolve("etcd-" + UUID.randomUUID());
-        // On Linux the name is gone as soon as the file is open, so that nothing is left behind whatever happens.
+        // On Linux the file is unlinked as soon as it is open, so that a crash leaves nothing behind.
         FileChannel file = OwnerOnly.open(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
                 StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
         try (EtcdExport state = member.export()) {

@@ -27,7 +27,7 @@ import io.myriad.store.wire.WireMessage;
  */
 final class SnapshotStream {
 
-    /** As etcd's. */
+    /** The chunk size, as in etcd. */
     private static final int CHUNK_BYTES = 32 << 10;
     private static final byte[] STORAGE_VERSION = Versions.STORAGE
             .getBytes(StandardCharsets.UTF_8);
@@ -42,7 +42,7 @@ final class SnapshotStream {
     private long sent;
     private boolean done;
 
-    /** @param ended called once, when the stream needs nothing any more */
+    /** @param ended called once, when the stream has ended and released its resources */
     SnapshotStream(Executor readers, ServerCallStreamObserver<WireMessage> responses, Runnable ended) {
         this.readers = readers;
         this.responses = responses;
@@ -59,7 +59,7 @@ final class SnapshotStream {
         }
     }
 
-    /** Sends a database, and closes the file in the end. */
+    /** Sends a database and then closes its file. */
     void send(FileChannel database) throws IOException {
         synchronized (this) {
             if (done) {

@@ -40,7 +40,7 @@ import io.myriad.store.state.Caller;
  */
 public final class JwtTokens implements Tokens {
 
-    /** Longest token that is looked at. */
+    /** Maximum length of a token; longer ones are rejected without parsing. */
     static final int MAX_TOKEN_CHARS = 8192;
 
     private final JWSAlgorithm algorithm;
@@ -58,7 +58,7 @@ public final class JwtTokens implements Tokens {
         this.currentTimeMillis = currentTimeMillis;
     }
 
-    /** Reads the keys; throws with a message for the user if they are not there or do not fit the algorithm. */
+    /** Reads the keys. Throws with a message for the user if they are missing or do not match the algorithm. */
     public static JwtTokens open(TokenSettings.Jwt settings, LongSupplier currentTimeMillis) throws IOException {
         JWSAlgorithm algorithm = JWSAlgorithm.parse(settings.signMethod());
         try {
@@ -120,7 +120,7 @@ public final class JwtTokens implements Tokens {
         }
         try {
             SignedJWT token = SignedJWT.parse(text);
-            // The algorithm is ours to choose, never the token's.
+            // Accept only the configured algorithm; the token's header must not choose it.
             if (!algorithm.equals(token.getHeader().getAlgorithm()) || !token.verify(verifier)) {
                 return null;
             }

@@ -1,11 +1,11 @@
 package io.myriad.store.server.auth;
 
-/** Hashes passwords. Slow on purpose: not for an event loop. Thread-safe. */
+/** Hashes passwords. It is deliberately slow and must not run on an event loop. Thread-safe. */
 public interface PasswordHashing {
 
-    /** A hash with new salt. Throws {@link IllegalArgumentException} when the password is too long. */
+    /** Hashes a password with a new salt. Throws {@link IllegalArgumentException} if it is too long. */
     String hash(String password);
 
-    /** Whether a hash is a password's. False for what is no hash. */
+    /** Whether a password matches a hash. Returns false for a malformed hash. */
     boolean matches(String password, String hash);
 }

@@ -31,8 +31,8 @@ public final class SimpleTokens implements Tokens {
     private final LongSupplier currentTimeMillis;
 
     /**
-     * @param ttlMillis how long a token is valid
-     * @param currentTimeMillis milliseconds since 1970; members' clocks should not differ by minutes
+     * @param ttlMillis the lifetime of a token
+     * @param currentTimeMillis the wall clock; members' clocks must not differ by minutes
      */
     public SimpleTokens(long ttlMillis, LongSupplier currentTimeMillis) {
         this.ttlMillis = ttlMillis;

@@ -8,14 +8,17 @@ import io.myriad.store.state.Caller;
 /** Issues and verifies the auth tokens that users get for their password. Thread-safe. */
 public interface Tokens {
 
-    /** A new token of a user; null if this member only checks what others have issued. */
+    /** Issues a token for a user; returns null if this member has only a verification key. */
     @Nullable
     String issue(String user, AuthState state);
 
-    /** Whether a token stands for the revision at which it was issued, so that any change of users and roles makes it old. */
+    /**
+     * Whether tokens are bound to the auth revision at which they were issued, so that any change of users or roles
+     * invalidates them.
+     */
     boolean arePinned();
 
-    /** Whose a token is; null if it is not valid. */
+    /** Verifies a token and returns its user; null if it is invalid. */
     @Nullable
     Caller verify(String token, AuthState state);
 }

@@ -9,21 +9,21 @@ import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.state.Membership;
 
 /**
- * What a member finds out before it runs: who it is, and who belongs to its cluster.
+ * The identity and initial cluster configuration of a member, determined before it starts.
  *
- * @param clusterId the cluster's number
- * @param group name of the replication group, the same on all members; unique within the process
+ * @param clusterId the cluster ID
+ * @param group name of the Raft group, the same on all members; unique within the process
  * @param self this member
- * @param members who the cluster was made of; empty in a member that joined it later
- * @param known the members as far as they are known before the log is open
- * @param clientUrls where clients reach this member
- * @param raftDirectory where log, votes and snapshots are kept
- * @param usableBytes how many bytes the disk of {@code raftDirectory} has left, negative when that is not known
+ * @param members the initial members; empty if this member joined an existing cluster
+ * @param known the last known membership before the log is opened
+ * @param clientUrls the advertised client URLs
+ * @param raftDirectory the directory for the log, the vote and the snapshots
+ * @param usableBytes supplies the free disk space for {@code raftDirectory}; negative if unknown
  */
 public record Bootstrap(long clusterId, String group, Member self, List<Member> members, Membership known,
         List<String> clientUrls, Path raftDirectory, LongSupplier usableBytes) {
 
-    /** The usual: the disks are asked themselves; the one that has least counts. */
+    /** Returns a supplier of the smallest free disk space among the directories. */
     public static LongSupplier diskOf(Path... directories) {
         return DiskSpace.of(directories);
     }

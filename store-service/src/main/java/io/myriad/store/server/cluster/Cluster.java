@@ -26,12 +26,12 @@ import io.myriad.store.state.Membership;
  */
 public final class Cluster {
 
-    /** Why a removed member stops; etcd's text. */
+    /** The reason with which a removed member stops; the text is etcd's. */
     static final String REMOVED_TEXT = "the member has been permanently removed from the cluster";
 
     /**
-     * How often, in ticks, a member asks the others whether it was removed; at every tick if it is not in the list. Also
-     * with a leader, because that may have been removed too.
+     * Interval, in ticks, at which a member asks the others whether it was removed; it asks at every tick if it is not
+     * in the member list. It also asks while it has a leader, which may have been removed too.
      */
     private static final int ASKING_TICKS = 8;
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
@@ -96,7 +96,7 @@ public final class Cluster {
         return id == self || peers != null && peers.isConnected(id);
     }
 
-    /** Whether other members could reach this one. */
+    /** Whether this member has a peer transport, without which no member can be added. */
     boolean canGrow() {
         return peers != null;
     }
@@ -108,7 +108,8 @@ public final class Cluster {
             return;
         }
         seen = now;
-        // A new member replays entries from before it was added, and a removed one keeps its last role.
+        // Keep the role if this member is not listed: a new member replays entries from before it was added, and a
+        // removed one keeps its last role.
         if (now.get(self) != null) {
             learner = now.isLearner(self);
         }
@@ -142,7 +143,8 @@ public final class Cluster {
             askWhetherRemoved();
         }
         if (log.leadership().local() && log.group().isChanging()) {
-            // JRaft 1.4 checks whether a new voter has caught up only when it acknowledges an entry. This one changes nothing.
+            // JRaft 1.4 checks whether a new voter has caught up only when it acknowledges an entry, so propose a
+            // no-op.
             begin.accept(last);
         }
         follow();
@@ -166,8 +168,9 @@ public final class Cluster {
     }
 
     /**
-     * A removed member must not stop as soon as the list says so: the configuration change that follows needs the votes of
-     * the previous voters, with two members that of the removed one. The leader knows when it is committed.
+     * Asks the other members whether this member's removal is complete. It must not stop as soon as it leaves the
+     * member list: the Raft configuration change that follows needs a quorum of the previous voters, which in a cluster
+     * of two includes this member. The leader knows when that change is committed.
      */
     private void askWhetherRemoved() {
         byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
@@ -189,7 +192,7 @@ public final class Cluster {
         removed = true;
         LOG.error("{}; remove its data directory before adding it again", REMOVED_TEXT);
         try {
-            // Other members may have reported it before the change reached this member's log.
+            // Other members may report the removal before it reaches this member's log.
             file.write(current().without(self));
         } catch (IOException e) {
             LOG.error("Failed to save cluster members: {}", e.toString());
@@ -197,7 +200,7 @@ public final class Cluster {
         Thread.ofVirtual().name("store-removed").start(() -> end.accept(REMOVED_TEXT));
     }
 
-    /** Handles {@code StoreMember.REMOVED}: whether a member was removed and its vote is no longer needed. */
+    /** Handles {@code PeerRequests.REMOVED}: whether a member was removed and its vote is no longer needed. */
     public byte[] answerWhetherRemoved(byte[] request) {
         boolean out = false;
         if (request.length == Long.BYTES && log.leadership().local()) {
@@ -207,7 +210,7 @@ public final class Cluster {
         return new byte[]{(byte) (out ? 1 : 0)};
     }
 
-    /** Handles {@link PeerTransport#MEMBERS}: the members, with the cluster ID in the header. */
+    /** Handles {@link PeerTransport#MEMBERS}: returns the member list, with the cluster ID in the header. */
     public byte[] answerMembers() {
         return MemberListResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setClusterId(clusterId).setMemberId(self))

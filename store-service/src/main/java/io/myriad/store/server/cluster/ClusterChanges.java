@@ -72,7 +72,9 @@ public final class ClusterChanges {
         onRefusedPromotion = listener;
     }
 
-    /** Executes a membership change, here or through the leader. The request is the client's message for the command. */
+    /**
+     * Executes a membership change, here or through the leader. The request is the client's message for the command.
+     */
     public void request(Command command, byte[] request, Callback callback) {
         request(command, request, nanoTime.getAsLong() + options.raft().timing().requestTimeoutNanos(), callback);
     }
@@ -100,12 +102,12 @@ public final class ClusterChanges {
         }
     }
 
-    /** The body of a {@code StoreMember.CHANGE}. */
+    /** Encodes the body of a {@code PeerRequests.CHANGE} request. */
     public static byte[] encode(Command command, byte[] request) {
         return ByteBuffer.allocate(1 + request.length).put(command.number()).put(request).array();
     }
 
-    /** Reads the answer to a {@code StoreMember.CHANGE}; null: there was none. */
+    /** Decodes the response to a {@code PeerRequests.CHANGE} request; {@code bytes} is null if there was none. */
     public static void receive(byte @Nullable [] bytes, Callback callback) {
         MemberAddResponse none = MemberAddResponse.getDefaultInstance();
         try {
@@ -118,11 +120,11 @@ public final class ClusterChanges {
                         none);
             }
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            callback.accept(StoreError.TIMEOUT, none); // the other's version is not this one's
+            callback.accept(StoreError.TIMEOUT, none); // the leader runs an incompatible version
         }
     }
 
-    /** Handles {@code StoreMember.CHANGE}, a request of another member. */
+    /** Handles a {@code PeerRequests.CHANGE} request forwarded by another member. */
     public void respond(byte[] body, Consumer<byte[]> callback) {
         byte[] request = java.util.Arrays.copyOfRange(body, Math.min(1, body.length), body.length);
         Callback encoded = (error, response) -> {

@@ -17,17 +17,17 @@ public final class MembersFile {
 
     private final Path file;
 
-    /** @param directory where log and page file are */
+    /** @param directory the directory with the log and the page file */
     public MembersFile(Path directory) {
         file = directory.resolve(NAME);
     }
 
-    /** Reads the last written list; unknown if there is none. */
+    /** Reads the last written membership; {@link Membership#UNKNOWN} if there is no file. */
     public Membership read() throws IOException {
         return Files.exists(file) ? Membership.read(Files.readAllBytes(file)) : Membership.UNKNOWN;
     }
 
-    /** Writes it, forced to disk. */
+    /** Writes the membership and syncs it to disk. */
     void write(Membership membership) throws IOException {
         DurableFile.replace(file, membership.toBytes());
     }

@@ -14,19 +14,19 @@ import io.myriad.store.state.Membership;
 import io.myriad.store.state.StoreError;
 
 /**
- * What {@code --strict-reconfig-check} rejects so that a change does not cost the cluster its quorum: etcd's {@code
- * mayAddMember}, {@code mayRemoveMember} and {@code mayPromoteMember}. Unlike in etcd, a member counts as connected
- * immediately, not after five seconds.
+ * The checks of {@code --strict-reconfig-check}, which reject changes that would cost the cluster its quorum: etcd's
+ * {@code mayAddMember}, {@code mayRemoveMember} and {@code mayPromoteMember}. Unlike in etcd, a member counts as
+ * connected immediately, not after five seconds.
  */
 public final class MembershipRules {
 
-    /** What part of the leader's log a learner has to have, in percent. */
+    /** Percentage of the leader's log that a learner must have before it can be promoted. */
     private static final int READY_PERCENT = 90;
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
     private MembershipRules() {}
 
-    /** Peer URLs in etcd's order; null if one of them is none, or there is none. */
+    /** Validates peer URLs and sorts them as etcd does; returns null if the list is empty or a URL is invalid. */
     public static @Nullable List<String> urls(List<String> given) {
         List<String> urls = new ArrayList<>();
         for (String each : given) {
@@ -44,10 +44,10 @@ public final class MembershipRules {
         return urls.isEmpty() ? null : urls.stream().sorted().toList();
     }
 
-    /** @param connected whether a member is reached, this one included */
+    /** @param connected tests whether a member is connected; true for this member */
     static @Nullable StoreError mayAdd(Membership state, boolean asLearner, LongPredicate connected) {
         List<Member> voters = state.voters();
-        // A cluster of one may always grow: that is how a cluster is made again of its last member.
+        // A single-member cluster may always grow, so that a cluster can be rebuilt from its last member.
         boolean restoring = started(voters) == 1 && voters.size() == 1;
         if (!asLearner && !restoring && started(voters) < quorum(voters.size() + 1)) {
             return StoreError.MEMBERS_NOT_STARTED;
@@ -57,7 +57,7 @@ public final class MembershipRules {
                 : StoreError.UNHEALTHY;
     }
 
-    /** @param connected whether a member is reached, this one included */
+    /** @param connected tests whether a member is connected; true for this member */
     static @Nullable StoreError mayRemove(Membership state, long id, LongPredicate connected) {
         if (state.isLearner(id)) {
             return null;
@@ -72,13 +72,13 @@ public final class MembershipRules {
                 : StoreError.UNHEALTHY;
     }
 
-    /** The learner itself counts as started. */
+    /** Checks that enough members are started for a promotion. The learner itself counts as started. */
     static @Nullable StoreError mayPromote(Membership state) {
         List<Member> voters = state.voters();
         return started(voters) + 1 < quorum(voters.size() + 1) ? StoreError.MEMBERS_NOT_STARTED : null;
     }
 
-    /** Whether a learner has so much of the log that it can vote on the rest. */
+    /** Whether a learner has caught up with the leader enough to be promoted. */
     static boolean isReady(long learnerIndex, long leaderIndex) {
         return learnerIndex * 100 >= leaderIndex * READY_PERCENT;
     }
@@ -87,7 +87,7 @@ public final class MembershipRules {
         return voters / 2 + 1;
     }
 
-    /** A member that has never run has no name. */
+    /** Counts the started members. A member that has never started has no name. */
     private static long started(List<Member> members) {
         return members.stream().filter(member -> !member.getName().isEmpty()).count();
     }

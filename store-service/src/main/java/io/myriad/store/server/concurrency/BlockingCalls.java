@@ -24,8 +24,8 @@ import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**
- * Runs requests that may wait for other clients for long, each on its own virtual thread, and cancels them when their
- * client disconnects. As with etcd, their errors have no status code.
+ * Runs requests that may block on other clients for a long time, each on its own virtual thread, and cancels them when
+ * their client disconnects. As in etcd, their errors have the status code UNKNOWN.
  */
 public final class BlockingCalls {
 
@@ -53,10 +53,10 @@ public final class BlockingCalls {
     @FunctionalInterface
     interface Stream<T> extends BiConsumer<T, Output> {}
 
-    /** Output of a stream. */
+    /** The local client and the response sink of a streaming call. */
     record Output(LocalClient calls, Consumer<MessageLite> responses) {}
 
-    /** A handler for a method that answers once. */
+    /** Creates the handler of a unary method. */
     <T> Methods.Handler unary(Parser<T> parser, Call<T> call) {
         return Methods.serverStreaming((bytes, responses) -> run(parser, bytes, responses, (request, output) -> {
             output.responses.accept(call.answer(request, output.calls));
@@ -64,7 +64,7 @@ public final class BlockingCalls {
         }));
     }
 
-    /** A handler for a method that answers with a stream. */
+    /** Creates the handler of a server-streaming method. */
     <T> Methods.Handler streaming(Parser<T> parser, Stream<T> stream) {
         return Methods.serverStreaming((bytes, responses) -> run(parser, bytes, responses, stream));
     }
@@ -96,7 +96,7 @@ public final class BlockingCalls {
             try {
                 stream.accept(request, output);
             } catch (CancellationException e) {
-                // There is nobody to answer.
+                // The client has disconnected.
             } catch (LocalClient.Failure e) {
                 fail(responses, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
@@ -108,7 +108,10 @@ public final class BlockingCalls {
         });
     }
 
-    /** A slow client blocks only its own call; no messages are queued for it. */
+    /**
+     * Waits until the client can receive a message. A slow client blocks only its own call; no messages are queued for
+     * it.
+     */
     private static void awaitReady(ServerCallStreamObserver<WireMessage> responses,
             AtomicReference<CompletableFuture<Void>> ready, CompletableFuture<Void> cancelled) {
         CompletableFuture<Void> next = ready.get();

@@ -30,8 +30,8 @@ import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.server.rpc.Methods;
 
 /**
- * {@code v3electionpb.Election}. The head of a {@link KeyQueue} is the leader, and the value of its key is what it
- * proclaims. A client that disconnects while it campaigns leaves the queue.
+ * Implements {@code v3electionpb.Election}. The head of a {@link KeyQueue} is the leader, and the value of its key is
+ * the proclaimed value. A client that disconnects while it campaigns leaves the queue.
  */
 public final class ElectionService {
 
@@ -134,7 +134,7 @@ public final class ElectionService {
         }
     }
 
-    /** Hands over what a leader proclaims until its key is gone. */
+    /** Streams the values that a leader proclaims until its key is deleted. */
     private static void follow(LeaderResponse leader, BlockingCalls.Output output) {
         long revision = leader.getHeader().getRevision();
         byte[] key = leader.getKv().getKey().toByteArray();

@@ -27,13 +27,13 @@ import io.myriad.store.mvcc.KeyRange;
  */
 final class KeyQueue {
 
-    /** For how long a lease lasts that was made for a caller who gave none. */
+    /** TTL of the lease that is granted for a caller that provides none. */
     static final long LEASE_SECONDS = 60;
 
     private final LocalClient calls;
     private final ByteString prefix;
 
-    /** A place in the queue: its key, and the revision in which it was created. */
+    /** An entry in the queue: its key, its create revision, and the response of the transaction that created it. */
     record Place(ByteString key, long createRevision, TxnResponse taken) {}
 
     /** @param name of the lock or election */
@@ -46,17 +46,20 @@ final class KeyQueue {
         return name.concat(ByteString.copyFrom("/", StandardCharsets.US_ASCII));
     }
 
-    /** The key of a lease. */
+    /** Returns the queue key of a lease. */
     ByteString key(long lease) {
         return prefix.concat(ByteString.copyFrom(
                 lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease), StandardCharsets.US_ASCII));
     }
 
-    /** Takes a place, or finds the one that the lease has already. The transaction's second response is the head of the queue. */
+    /**
+     * Enqueues a key for the lease, or finds its existing one. The transaction's second response is the head of the
+     * queue.
+     */
     Place enter(long lease, ByteString value) {
         ByteString key = key(lease);
         RequestOp head = RequestOp.newBuilder().setRequestRange(head()).build();
-        // Whether the place was taken must be known, or nobody could give it back.
+        // Do not cancel this transaction: its outcome must be known so that the key can be deleted again.
         TxnResponse taken = calls.uncancelled().txn(TxnRequest.newBuilder().addCompare(createdAt(key, 0))
                 .addSuccess(RequestOp.newBuilder()
                         .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease)))
@@ -73,7 +76,9 @@ final class KeyQueue {
         return place;
     }
 
-    /** Gives a place back, whether or not the client is still there, and returns the failure that is the reason. */
+    /**
+     * Deletes a queue entry, even if the client has disconnected, and returns {@code reason} for the caller to throw.
+     */
     RuntimeException leave(Place place, RuntimeException reason) {
         try {
             calls.uncancelled().delete(place.key);
@@ -83,13 +88,13 @@ final class KeyQueue {
         return reason;
     }
 
-    /** Whether a place was at the head when it was taken. */
+    /** Whether an entry was at the head of the queue when it was enqueued. */
     static boolean wasHead(Place place) {
         RangeResponse head = place.taken.getResponses(1).getResponseRange();
         return head.getKvsCount() == 0 || head.getKvs(0).getCreateRevision() == place.createRevision;
     }
 
-    /** Waits until a place is at the head of the queue. */
+    /** Waits until an entry is at the head of the queue. */
     ResponseHeader awaitHead(Place place) {
         while (true) {
             RangeResponse before = calls.range(whole().setSortOrder(RangeRequest.SortOrder.DESCEND)
@@ -103,14 +108,17 @@ final class KeyQueue {
                     before.getHeader().getRevision() + 1)) {
                 KeyWatch.Change change;
                 do {
-                    // A key before that has another value now has the same place.
+                    // Wait for a delete; a put does not change the predecessor's position.
                     change = watch.next();
                 } while (change != null && !change.version().isTombstone());
             }
         }
     }
 
-    /** Waits until a queue that was empty at a revision has a key, and returns what came; null if that is not known any more. */
+    /**
+     * Waits for the first key in a queue that was empty at a revision, and returns its event; null if that history was
+     * compacted.
+     */
     KeyWatch.@Nullable Change awaitFirst(long revision) {
         try (KeyWatch watch = calls.watch(
                 KeyRange.ofRequest(prefix.toByteArray(), whole().getRangeEnd().toByteArray()), revision + 1)) {
@@ -123,7 +131,7 @@ final class KeyQueue {
         }
     }
 
-    /** Asks for the key at the head. */
+    /** Returns the range request for the key at the head of the queue. */
     RangeRequest head() {
         return whole().setSortOrder(RangeRequest.SortOrder.ASCEND).setSortTarget(RangeRequest.SortTarget.CREATE)
                 .setLimit(1).build();
@@ -136,7 +144,7 @@ final class KeyQueue {
         return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end);
     }
 
-    /** That a key was created in a revision; 0: that it does not exist. */
+    /** Returns a comparison of a key's create revision; 0 means that the key does not exist. */
     static Compare createdAt(ByteString key, long revision) {
         return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.CREATE)
                 .setResult(Compare.CompareResult.EQUAL).setCreateRevision(revision).build();

@@ -19,7 +19,7 @@ import io.myriad.store.mvcc.Watcher;
  */
 final class KeyWatch implements AutoCloseable {
 
-    /** Events that may wait before no more are asked for. */
+    /** Number of buffered events at which the watch stops receiving more. */
     static final int MAX_WAITING = 64;
 
     private final CompletableFuture<Void> cancelled;
@@ -29,10 +29,10 @@ final class KeyWatch implements AutoCloseable {
     private boolean ended;
 
     /**
-     * A change of a key.
+     * A watch event.
      *
-     * @param version what was written; a tombstone for a deletion
-     * @param revision the revision up to which everything was seen with it
+     * @param version the new version of the key; a tombstone for a delete
+     * @param revision the revision of the watch response that contained the event
      */
     record Change(KeyVersion version, long revision) {}
 
@@ -88,7 +88,7 @@ final class KeyWatch implements AutoCloseable {
         stream.close();
     }
 
-    /** The agent's thread. */
+    /** Receives events on the watch agent's thread. */
     private final class Sink implements WatchSink {
         @Override
         public boolean isReady() {

@@ -48,7 +48,8 @@ final class LocalClient {
     }
 
     /**
-     * @param caller the user whose permissions apply; evaluated for each call, because users can change during a long wait
+     * @param caller the user whose permissions apply; evaluated for each call, because users can change during a long
+     *         wait
      * @param cancelled completes when the remote client disconnects
      */
     LocalClient(StoreMember member, Supplier<Caller> caller, CompletableFuture<Void> cancelled) {
@@ -94,7 +95,7 @@ final class LocalClient {
         return message(await(reply), parser);
     }
 
-    /** A linearizable range. */
+    /** Executes a linearizable range request. */
     RangeResponse range(RangeRequest request) {
         Operation.Range range = OperationDecoder.range(request.toByteArray());
         CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -107,7 +108,7 @@ final class LocalClient {
         return denied != null ? denied : member.machine().range(range, member.term());
     }
 
-    /** Watches keys from a revision on. To be closed. */
+    /** Watches keys from a revision on. The caller must close the watch. */
     KeyWatch watch(KeyRange keys, long fromRevision) {
         return new KeyWatch(member.watches(), keys, fromRevision, cancelled);
     }

@@ -16,8 +16,8 @@ import io.myriad.store.api.lock.UnlockResponse;
 import io.myriad.store.server.rpc.Methods;
 
 /**
- * {@code v3lockpb.Lock}. The head of a {@link KeyQueue} holds the lock. A client that disconnects while waiting leaves
- * the queue; one that holds the lock keeps it until it unlocks or its lease expires.
+ * Implements {@code v3lockpb.Lock}. The head of a {@link KeyQueue} holds the lock. A client that disconnects while
+ * waiting leaves the queue; one that holds the lock keeps it until it unlocks or its lease expires.
  */
 public final class LockService {
 
@@ -45,7 +45,7 @@ public final class LockService {
         } catch (RuntimeException e) {
             throw queue.leave(place, e);
         }
-        // The lease may have ended meanwhile.
+        // The lease may have expired during the wait.
         RangeResponse own = calls.range(RangeRequest.newBuilder().setKey(place.key()).build());
         if (own.getKvsCount() == 0) {
             throw new LocalClient.Failure("mutex: session is expired");

@@ -12,9 +12,12 @@ public final class IdleLog {
 
     /** Smaller logs are not truncated. */
     static final long WORTHWHILE_BYTES = 16L << 20;
-    /** How often it is looked at. */
+    /** Interval between checks. */
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
-    /** Amount written in that time by an idle cluster, in which a thousand nodes renew their leases. */
+    /**
+     * The store counts as idle if less than this is written per interval, which allows for the Lease renewals of a
+     * thousand nodes.
+     */
     static final long IDLE_BYTES = 8L << 20;
 
     private final LongSupplier fileBytes;
@@ -26,9 +29,9 @@ public final class IdleLog {
     private long writtenBytes;
 
     /**
-     * @param fileBytes what the log's files take
-     * @param allWrittenBytes what was ever written to them
-     * @param needed whether another member may be better off with the log than with the state
+     * @param fileBytes supplies the size of the log files
+     * @param allWrittenBytes supplies the total bytes written to the log
+     * @param needed whether to keep the log because a follower could catch up from it more cheaply than from a snapshot
      * @param release writes a snapshot and truncates the log before it
      */
     public IdleLog(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed, Runnable release,

@@ -26,7 +26,10 @@ public final class LeadershipTransfer {
         this.nanoTime = nanoTime;
     }
 
-    /** Begins; the callback gets null when the target leads, or an error. Only the leader can do this. Any thread. */
+    /**
+     * Starts a transfer, which only the leader can do. The callback receives null when the target is the leader, or an
+     * error. Thread-safe.
+     */
     public void begin(long target, Consumer<@Nullable StoreError> callback) {
         if (!log.leadership().local()) {
             callback.accept(StoreError.NOT_LEADER);

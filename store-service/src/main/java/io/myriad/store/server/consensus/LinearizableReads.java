@@ -66,7 +66,7 @@ public final class LinearizableReads {
             try {
                 callback.accept(error);
             } catch (RuntimeException e) {
-                LOG.error("Read failed", e); // and must not take the others with it
+                LOG.error("Read failed", e); // one failing callback must not fail the other reads
             }
         }
     }

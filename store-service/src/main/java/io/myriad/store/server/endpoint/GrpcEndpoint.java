@@ -68,12 +68,12 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final ManagedChannel gateway;
     private final HealthStatusManager health = new HealthStatusManager();
 
-    /** What is served at an address. */
+    /** The protocols served on an address. */
     public enum Serving {
-        /** gRPC, the HTTP pages and the API as JSON. */
+        /** gRPC, the HTTP endpoints and the JSON gateway. */
         ALL,
         GRPC,
-        /** The HTTP pages and the API as JSON. */
+        /** The HTTP endpoints and the JSON gateway. */
         HTTP,
         PAGES
     }
@@ -81,8 +81,8 @@ public final class GrpcEndpoint implements AutoCloseable {
     /**
      * An address to listen on.
      *
-     * @param ssl null: plaintext
-     * @param plaintextToo whether clients may choose, with their first byte
+     * @param ssl the TLS context; null for plaintext
+     * @param plaintextToo whether plaintext is accepted in addition to TLS, detected from the first byte
      */
     public record Listen(InetSocketAddress address, Serving serving, @Nullable SslContext ssl, boolean plaintextToo) {
         boolean hasGrpc() {
@@ -91,11 +91,11 @@ public final class GrpcEndpoint implements AutoCloseable {
     }
 
     /**
-     * Begins to serve.
+     * Starts serving.
      *
-     * @param listens where to serve what
-     * @param limits what clients may take
-     * @param passwords how passwords are hashed
+     * @param listens the addresses and their protocols
+     * @param limits the limits for clients
+     * @param passwords the password hash function
      */
     public GrpcEndpoint(StoreMember member, StoreMetrics metrics, List<Listen> listens, int eventLoops,
             ClientLimits limits, PasswordHashing passwords) throws IOException {
@@ -169,12 +169,12 @@ public final class GrpcEndpoint implements AutoCloseable {
         return ((InetSocketAddress) channel.localAddress()).getPort();
     }
 
-    /** Ports without gRPC, in the order of the addresses. */
+    /** Returns the bound ports that do not serve gRPC, in the order of the addresses. */
     public List<Integer> httpPorts() {
         return pages.stream().map(GrpcEndpoint::portOf).toList();
     }
 
-    /** Ports with gRPC, in the order of the addresses. */
+    /** Returns the bound ports that serve gRPC, in the order of the addresses. */
     public List<Integer> ports() {
         return servers.stream().map(GrpcEndpoint::portOf).toList();
     }
@@ -196,7 +196,8 @@ public final class GrpcEndpoint implements AutoCloseable {
         gateway.shutdownNow();
         inProcess.forEach(Server::shutdownNow);
         connections.close().awaitUninterruptibly(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        // A closed channel has its port until its loop ends, and the next server may want it at once.
+        // Wait for the event loops: a closed channel holds its port until then, and a restarted server may bind it
+        // immediately.
         loops.shutdownGracefully(0, SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 }

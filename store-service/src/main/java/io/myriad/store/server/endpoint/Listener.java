@@ -52,7 +52,7 @@ final class Listener extends ChannelInitializer<Channel> {
         }
     }
 
-    /** Waits for the first bytes and puts the right handlers in its own place. */
+    /** Detects the protocol from the first bytes and replaces itself by that protocol's handlers. */
     private final class FirstBytes extends ByteToMessageDecoder {
         private @Nullable Future<?> greeting;
 

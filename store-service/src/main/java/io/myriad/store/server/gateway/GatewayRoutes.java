@@ -21,15 +21,15 @@ import io.myriad.store.server.rpc.Marshallers;
 public final class GatewayRoutes {
 
     private static final String PREFIX = "/v3/";
-    /** What older clients write; etcd still takes it. */
+    /** The path prefix of older clients, which etcd still accepts. */
     private static final String FORMER = "/v3beta/";
 
     private final Map<String, Route> routes = new HashMap<>();
 
     /**
-     * A method and the messages that it takes and gives.
+     * A gRPC method with its request and response types.
      *
-     * @param streams whether the answer is a line for each message
+     * @param streams whether the response is a stream, sent as one line per message
      */
     record Route(MethodDescriptor<byte[], byte[]> method, Message request, Message response, boolean streams) {}
 
@@ -104,12 +104,12 @@ public final class GatewayRoutes {
         throw new IllegalStateException("generated method has no message types");
     }
 
-    /** Whether a request is for the gateway, whatever it asks for. */
+    /** Whether a URI has one of the gateway's prefixes, even if no method matches. */
     public static boolean serves(String uri) {
         return uri.startsWith(PREFIX) || uri.startsWith(FORMER);
     }
 
-    /** The method of a path, null if there is none. */
+    /** Returns the route for a path, or null if there is none. */
     @Nullable
     Route find(String path) {
         return routes.get(path.startsWith(FORMER) ? PREFIX + path.substring(FORMER.length()) : path);

@@ -34,7 +34,7 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API as JSON over HTTP/1.1, like etcd's gateway: {@code POST /v3/kv/range} with a message in protobuf's JSON
+ * The API as JSON over HTTP/1.1, like etcd's gRPC gateway: {@code POST /v3/kv/range} with a message in protobuf's JSON
  * encoding. 64-bit numbers are strings, bytes are base64, defaults are omitted. A stream returns a line {@code
  * {"result":...}} per message, as fast as the client reads. Calls go through the in-process gRPC server, so the same
  * checks apply to them.
@@ -50,27 +50,30 @@ public final class JsonGateway {
 
     private final Channel channel;
 
-    /** Made with the first request: it needs the classes of all messages, which a start would have to wait for. */
+    /**
+     * Holds the routes. They are built on the first request, because loading all message classes would slow down
+     * startup.
+     */
     private static final class Table {
         static final GatewayRoutes ROUTES = new GatewayRoutes();
     }
 
-    /** @param channel to the store in this process */
+    /** @param channel an in-process channel to the store's gRPC server */
     public JsonGateway(Channel channel) {
         this.channel = channel;
     }
 
-    /** A call that is under way. */
+    /** An in-flight call. */
     public interface Exchange {
-        /** The client has gone. */
+        /** Cancels the call because the client has disconnected. */
         void cancel();
     }
 
     /**
-     * Answers a request. On the connection's event loop.
+     * Handles a request. Called on the connection's event loop.
      *
-     * @param done runs on that event loop when the answer is complete
-     * @return the call, null if it was answered without one
+     * @param done runs on that event loop when the response is complete
+     * @return the gRPC call, or null if the request was answered without one
      */
     public @Nullable Exchange handle(ChannelHandlerContext context, FullHttpRequest request, Runnable done) {
         boolean keepAlive = HttpUtil.isKeepAlive(request);
@@ -105,13 +108,16 @@ public final class JsonGateway {
         return () -> call.cancel("the client has gone", null);
     }
 
-    /** The messages of a body: one, or for a method that takes a stream as many as there are. An empty body is an empty message. */
+    /**
+     * Parses the request messages in a body: one, or any number for a client-streaming method. An empty body is an
+     * empty message.
+     */
     private static List<byte[]> messages(GatewayRoutes.Route route, String body)
             throws InvalidProtocolBufferException {
         List<byte[]> messages = new ArrayList<>();
         JsonStreamParser parts = new JsonStreamParser(body);
         boolean many = !route.method().getType().clientSendsOneMessage();
-        // The parser takes nothing at all for an error.
+        // The parser throws on blank input.
         while (!body.isBlank() && parts.hasNext() && (many || messages.isEmpty())) {
             Message.Builder message = route.request().newBuilderForType();
             PARSER.merge(parts.next().toString(), message);
@@ -145,7 +151,7 @@ public final class JsonGateway {
         }
     }
 
-    /** What gRPC's codes are in HTTP. */
+    /** Maps a gRPC status code to an HTTP status. */
     private static HttpResponseStatus statusOf(Status.Code code) {
         return switch (code) {
             case OK -> HttpResponseStatus.OK;
@@ -163,7 +169,10 @@ public final class JsonGateway {
         };
     }
 
-    /** Turns what the store answers into HTTP. gRPC calls it from one thread at a time; what it does to the connection happens on the event loop, in order. */
+    /**
+     * Converts gRPC responses to HTTP. gRPC calls it from one thread at a time; it writes to the connection on the
+     * event loop, in order.
+     */
     private static final class ResponseListener extends ClientCall.Listener<byte[]> {
         private final ChannelHandlerContext context;
         private final GatewayRoutes.Route route;
@@ -248,7 +257,7 @@ public final class JsonGateway {
             try {
                 context.executor().execute(task);
             } catch (java.util.concurrent.RejectedExecutionException e) {
-                ReferenceCountUtil.release(content); // the endpoint closes
+                ReferenceCountUtil.release(content); // the endpoint is shutting down
             }
         }
     }

@@ -30,17 +30,17 @@ import io.myriad.store.state.Reply;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
-/** {@code etcdserverpb.KV}. */
+/** Implements {@code etcdserverpb.KV}. */
 public final class KvService {
 
-    /** A range that may return more keys than this leaves the event loop. */
+    /** A range that may return more keys than this runs on a reader thread instead of the event loop. */
     private static final long MAX_KEYS_ON_EVENT_LOOP = 500;
     private static final Logger LOG = LoggerFactory.getLogger(KvService.class);
 
     private final StoreMember member;
     private final Supplier<@Nullable Executor> currentLoop;
 
-    /** @param currentLoop the event loop that the calling thread belongs to */
+    /** @param currentLoop supplies the event loop of the calling thread, or null */
     public KvService(StoreMember member, Supplier<@Nullable Executor> currentLoop) {
         this.member = member;
         this.currentLoop = currentLoop;
@@ -72,7 +72,10 @@ public final class KvService {
                 && query.revision() == 0;
     }
 
-    /** Answers from local state, when that is linearizable unless {@code serializable}; on the caller's event loop if it is short, else on a reader thread. */
+    /**
+     * Serves a read from local state, after a linearizable read barrier unless it is {@code serializable}. Short reads
+     * run on the caller's event loop, others on a reader thread.
+     */
     private void read(boolean serializable, boolean isShort, Responder responder, Operation operation,
             Supplier<Reply> unchecked) {
         Supplier<Reply> query = () -> permitted(responder.caller(), operation, unchecked);
@@ -121,7 +124,7 @@ public final class KvService {
         }
     }
 
-    /** A query that fails is answered, too: its caller has no other way to hear of it. */
+    /** Runs a query and sends its reply, or an error if it throws, so that the client always gets a response. */
     private static void answer(Responder responder, Supplier<Reply> query) {
         Reply reply;
         try {
@@ -196,7 +199,10 @@ public final class KvService {
         }
     }
 
-    /** Proposes an operation unless memory has no room for its answer; on a reader thread if finding that out may take long. */
+    /**
+     * Proposes an operation unless its response would exceed the memory limit. That check runs on a reader thread if it
+     * may be slow.
+     */
     private void propose(Command command, byte[] request, Operation operation, Responder responder) {
         Executor loop = currentLoop.get();
         if (member.machine().hasRoomForAnyAnswer()) {

@@ -41,7 +41,7 @@ import io.myriad.store.state.LeaseRequest;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
-/** {@code etcdserverpb.Lease}. */
+/** Implements {@code etcdserverpb.Lease}. */
 public final class LeaseService {
 
     private final StoreMember member;
@@ -149,9 +149,11 @@ public final class LeaseService {
         return new KeepAlives(responses, Identities.current());
     }
 
-    /** One client's renewals: answered one after the other, in the order in which they came. */
+    /** One client's LeaseKeepAlive stream. Renewals are answered one at a time, in order. */
     private final class KeepAlives implements StreamObserver<byte[]> {
-        /** Renewals of one stream that may wait; a client sends the next one of a lease only after the answer. */
+        /**
+         * Maximum number of queued renewals per stream. A client renews a lease again only after the previous response.
+         */
         private static final int MAX_WAITING = 10_000;
 
         private final ServerCallStreamObserver<WireMessage> responses;
@@ -207,7 +209,8 @@ public final class LeaseService {
                 finish(Statuses.of(denied));
                 return;
             }
-            // The header is made before the renewal, so that its revision is not newer than what the renewal saw.
+            // Create the header before the renewal, so that its revision is not newer than the state that the renewal
+            // saw.
             ResponseHeader header = header();
             member.leaseCalls().renew(id, new LeaseCalls.Callback() {
                 @Override

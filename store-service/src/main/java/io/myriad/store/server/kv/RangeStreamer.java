@@ -28,7 +28,7 @@ import io.myriad.store.wire.WireMessage;
  */
 final class RangeStreamer {
 
-    /** Bytes that a chunk is to have, roughly. */
+    /** Approximate target size of a chunk. */
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int FIRST_CHUNK_KEYS = 128;
     private static final int MAX_CHUNK_KEYS = 8192;
@@ -55,16 +55,16 @@ final class RangeStreamer {
         this.view = member.view();
         this.total = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
         responses.setOnCancelHandler(() -> {});
-        // While the client takes a chunk the next one is read.
+        // Read the next chunk while the client receives the current one.
         responses.setOnReadyThreshold(CHUNK_BYTES);
         responses.setOnReadyHandler(this::resume);
     }
 
-    /** Local state is linearizable: begin. */
+    /** Starts streaming. Called after the linearizable read barrier. */
     void start() {
         synchronized (this) {
             view = member.view();
-            // Reading the view's own revision as "current" never touches what compaction changes.
+            // Reading the view's own revision as the current one is not affected by compaction.
             boolean current = query.revision() <= 0 || query.revision() == view.revision();
             rest = current
                     ? inKeyOrder(query.keys(), 0, query.countOnly())
@@ -134,7 +134,10 @@ final class RangeStreamer {
         adapt(result);
     }
 
-    /** Whatever the target: the next part begins behind the last key of this one. */
+    /**
+     * Returns a query in key order, regardless of the requested sort target, because each chunk continues after the
+     * last key of the previous one.
+     */
     private RangeQuery inKeyOrder(KeyRange keys, long revision, boolean countOnly) {
         return new RangeQuery(keys, revision, 0, RangeQuery.Order.NONE, RangeQuery.Target.KEY, query.keysOnly(),
                 countOnly, 0, 0, 0, 0);
@@ -162,7 +165,7 @@ final class RangeStreamer {
         responses.onCompleted();
     }
 
-    /** A {@code RangeStreamResponse}: a range response as field 1. */
+    /** Wraps a range response as field 1 of a {@code RangeStreamResponse}. */
     private static WireMessage chunk(WireMessage response) {
         return new WireMessage.Builder(response.parts()).message(1, response).build();
     }

@@ -38,7 +38,7 @@ public final class LeaderLeases {
         ask(callback, () -> renew(id, 0, callback));
     }
 
-    /** @param takenBack the checkpoint of the lease that was reset for this renewal; 0: none */
+    /** @param takenBack the checkpoint of the lease that was reset for this renewal; 0 for none */
     private void renew(long id, long takenBack, LeaseCalls.Callback callback) {
         LeaseTable.Lease lease = machine.leases().get(id);
         switch (clock.renew(id, takenBack, nanoTime.getAsLong())) {

@@ -12,8 +12,8 @@ import io.myriad.store.server.consensus.PeerRequests;
 import io.myriad.store.state.StoreError;
 
 /**
- * Lease renewals and remaining times, which only the leader knows. Other members forward these requests to it. A
- * renewal that a silent leader may have received is repeated with the next one; renewing twice does no harm.
+ * Lease renewals and remaining TTLs, which only the leader knows. Other members forward these requests to it. A renewal
+ * that an unresponsive leader may have received is repeated with the next leader; renewing twice does no harm.
  */
 public final class LeaseCalls {
 

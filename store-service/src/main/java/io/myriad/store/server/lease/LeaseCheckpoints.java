@@ -27,9 +27,9 @@ import io.myriad.store.state.StoreError;
  */
 public final class LeaseCheckpoints {
 
-    /** Leases of one checkpoint, as etcd has it. */
+    /** Maximum number of leases per checkpoint, as in etcd. */
     static final int MAX_LEASES = 1000;
-    /** Renewals that may wait for a checkpoint. */
+    /** Maximum number of renewals waiting for an in-flight checkpoint. */
     static final int MAX_WAITING_RENEWALS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseCheckpoints.class);
@@ -46,10 +46,10 @@ public final class LeaseCheckpoints {
         this.proposer = proposer;
     }
 
-    /** One turn, to be called several times a second. Of who does not lead the clock wants nothing written down. */
+    /** Proposes a checkpoint if one is due, which happens only on the leader. To be called several times a second. */
     public void doWork() {
         LeaseClock.Checkpoint due;
-        // Together, so that who renews one of these leases sees both.
+        // Take the checkpoint and mark it as in flight atomically, so that a concurrent renewal sees both.
         synchronized (this) {
             if (underWay) {
                 return;
@@ -81,7 +81,9 @@ public final class LeaseCheckpoints {
         }
     }
 
-    /** Takes back what was written down of a lease; calls back when it is, or with an error. Does not wait. */
+    /**
+     * Resets a lease's checkpoint asynchronously. The callback receives null when the reset is applied, or an error.
+     */
     void takeBack(long id, long term, Consumer<@Nullable StoreError> callback) {
         boolean refused;
         synchronized (this) {

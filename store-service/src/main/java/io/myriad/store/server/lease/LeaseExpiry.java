@@ -13,7 +13,7 @@ import io.myriad.store.state.LeaseRequest;
 /** Proposes to revoke expired leases. Only the leader does this, by its own clock. */
 public final class LeaseExpiry {
 
-    /** Leases revoked in one turn. */
+    /** Maximum number of leases revoked per call of {@link #doWork}. */
     static final int MAX_EXPIRED_LEASES = 500;
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -30,7 +30,10 @@ public final class LeaseExpiry {
         this.proposer = proposer;
     }
 
-    /** One turn, to be called several times a second. A quorum has to confirm first that this member still leads: a leader that was paused or cut off revokes nothing. */
+    /**
+     * Revokes the expired leases. To be called several times a second. A quorum must first confirm that this member is
+     * still the leader, so a leader that was paused or partitioned revokes nothing.
+     */
     public void doWork() {
         long term = log.leadership().term();
         if (!log.leadership().local()) {

@@ -1,4 +1,4 @@
-/** The leader's part in leases: renewal, expiry and checkpoints of remaining times. */
+/** The leader's lease handling: renewal, expiry and checkpoints of remaining TTLs. */
 @NullMarked
 package io.myriad.store.server.lease;
 

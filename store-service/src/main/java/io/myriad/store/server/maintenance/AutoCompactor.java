@@ -28,13 +28,13 @@ public final class AutoCompactor {
 
     private record Note(long nanos, long revision) {}
 
-    /** @param compact told the revision to compact at */
+    /** @param compact receives the revision to compact at */
     public AutoCompactor(@Nullable AutoCompaction policy, LongConsumer compact) {
         this.policy = policy;
         this.compact = compact;
     }
 
-    /** One turn; to be called about every second or more often. */
+    /** Compacts if that is due. To be called at least about once a second. */
     public void doWork(boolean leading, long nowNanos, ReadView view) {
         if (policy == null) {
             return;

@@ -26,7 +26,9 @@ public final class CompactionBatches implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().name("store-compaction").daemon().unstarted(this::run);
     private volatile boolean closed;
 
-    /** @param removal removes a batch of so many versions at most; returns whether more can go now */
+    /**
+     * @param removal removes a batch of at most the given number of versions; returns whether more can be removed now
+     */
     public CompactionBatches(IntPredicate removal, CompactionPace pace) {
         this.removal = removal;
         this.pace = pace;
@@ -36,7 +38,7 @@ public final class CompactionBatches implements AutoCloseable {
         thread.start();
     }
 
-    /** Calls back when all is removed that can go now. Any thread. */
+    /** Calls back when all versions that can be removed now have been removed. Thread-safe. */
     public void request(Runnable done) {
         waiting.add(done);
         LockSupport.unpark(thread);
@@ -44,7 +46,7 @@ public final class CompactionBatches implements AutoCloseable {
 
     private void run() {
         while (!closed) {
-            // Later requests may include compactions that this batch does not know of.
+            // Complete only the requests made before this batch; later ones may be for newer compactions.
             int asked = waiting.size();
             boolean more = false;
             try {

@@ -67,17 +67,17 @@ public final class CorruptionCheck {
     public record Request(byte[] body, Consumer<byte @Nullable []> answer) {}
 
     /**
-     * The checksum of a member up to a revision.
+     * The checksum (HashKV) of a member up to a revision.
      *
-     * @param newest the member's newest revision
+     * @param newest the member's current revision
      */
     private record Checksum(RevisionStatus status, long newest, long compacted, int hash) {}
 
     /**
-     * @param members the numbers of all members
-     * @param peers asks another member
-     * @param reads calls back when everything that was acknowledged before can be read here
-     * @param alarm raises the alarm for a member; 0: it is not known which
+     * @param members supplies the IDs of all members
+     * @param peers sends a request to another member
+     * @param reads calls back when a local read is linearizable
+     * @param alarm raises the CORRUPT alarm for a member ID; 0 if the corrupt member is unknown
      */
     public CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members,
             BiConsumer<Long, Request> peers,
@@ -210,14 +210,14 @@ public final class CorruptionCheck {
             }
         });
         if (!corrupt.isEmpty()) {
-            // Only the first one, as in etcd: the alarm affects the whole cluster.
+            // As in etcd, raise the alarm only for the first member: it affects the whole cluster.
             alarm.accept(corrupt.getFirst());
         }
     }
 
     /**
-     * A compaction is at the same place in the log on all members, so the versions left at its revision can be compared
-     * until the next one.
+     * Compares the hashes at the last compact revision. A compaction has the same log index on all members, so the
+     * versions that it left can be compared until the next one.
      */
     private void compareCompaction() throws InterruptedException {
         long compacted = views.get().compactedRevision();
@@ -282,7 +282,7 @@ public final class CorruptionCheck {
             try {
                 bytes = each.getValue().get(timeoutNanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                // Said below.
+                // Reported below.
             }
             if (bytes == null || bytes.length != ANSWER_BYTES) {
                 LOG.warn("No checksum from member {} at revision {}", hex(each.getKey()), revision);

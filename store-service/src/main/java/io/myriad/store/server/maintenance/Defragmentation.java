@@ -21,7 +21,10 @@ import io.myriad.store.state.StateCheckpoint;
  */
 public final class Defragmentation implements AutoCloseable {
 
-    /** Pages moved in a step, which is a transaction of the page file: it is forced to the disk that the log is forced to. */
+    /**
+     * Number of pages moved per step. Each step is a page file transaction with fsyncs on the same disk as the Raft
+     * log.
+     */
     static final int PAGES_A_STEP = 128;
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -37,7 +40,7 @@ public final class Defragmentation implements AutoCloseable {
     private volatile boolean closed;
     private volatile long movedPages;
 
-    /** @param bytesPerSecond how fast; 0: only when somebody asks, and then as fast as the disk is */
+    /** @param bytesPerSecond the rate limit; 0 to defragment only on request, without a limit */
     public Defragmentation(StateCheckpoint checkpoint, long bytesPerSecond) {
         this.checkpoint = checkpoint;
         this.bytesPerSecond = bytesPerSecond;
@@ -47,7 +50,7 @@ public final class Defragmentation implements AutoCloseable {
         thread.start();
     }
 
-    /** Makes the file as short as it gets. Any thread. */
+    /** Defragments the file as far as possible and then calls back. Thread-safe. */
     public void request(Runnable done) {
         lock.lock();
         try {
@@ -95,7 +98,7 @@ public final class Defragmentation implements AutoCloseable {
         finish(await(0));
     }
 
-    /** Rests, but not longer than until somebody asks who has not been heard yet; returns who waits. */
+    /** Sleeps for the given time, or until a request arrives if none was pending; returns the pending requests. */
     private List<Runnable> await(long nanos) {
         lock.lock();
         try {
@@ -122,7 +125,7 @@ public final class Defragmentation implements AutoCloseable {
         askers.forEach(Runnable::run);
     }
 
-    /** Ends after the step that is under way. */
+    /** Stops after the current step. */
     @Override
     public void close() {
         lock.lock();

@@ -16,13 +16,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskSpace {
 
-    /** Below this, writes that add data are rejected: several times the space for the next log file and all entries in flight. */
+    /**
+     * Below this, writes that add data are rejected: several times the space for the next log file and all entries in
+     * flight.
+     */
     static final long RESERVED_BYTES = 32L << 20;
     /** Below this, all writes are rejected. */
     static final long LAST_BYTES = 8L << 20;
     /** Below this, only deletes are accepted; above it also updates, so that clients can mark objects for deletion. */
     static final long UPDATE_BYTES = 16L << 20;
-    /** From this on, all writes are accepted again. */
+    /** At or above this, all writes are accepted again. */
     static final long ENOUGH_BYTES = 48L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
@@ -42,7 +45,7 @@ public final class DiskSpace {
         this.usableBytes = usableBytes;
     }
 
-    /** Free space of the file systems of the directories; the smallest counts. */
+    /** Returns a supplier of the smallest free disk space among the directories. */
     public static LongSupplier of(Path... directories) {
         return () -> {
             try {
@@ -93,8 +96,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Throws if there is no space for a checkpoint of about this size. It may use reserved space, because the log can be
-     * truncated after it.
+     * Throws if there is no space for a checkpoint of about this size. It may use reserved space, because the log can
+     * be truncated after it.
      */
     public void requireRoomToSave(long bytes) throws IOException {
         require(bytes, LAST_BYTES);

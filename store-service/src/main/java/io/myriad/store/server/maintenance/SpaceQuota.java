@@ -43,7 +43,7 @@ public final class SpaceQuota {
     private final AtomicBoolean proposing = new AtomicBoolean();
 
     /**
-     * @param limitBytes limit for the size on disk; negative: none
+     * @param limitBytes limit for the size on disk; negative for no limit
      * @param memoryLimitBytes limit for the index and cached values in memory
      */
     public SpaceQuota(long limitBytes, long memoryLimitBytes, long memberId, Alarms alarms, Proposer proposer) {
@@ -54,7 +54,10 @@ public final class SpaceQuota {
         this.proposer = proposer;
     }
 
-    /** Whether memory is nearly full, so that writes should wait for a checkpoint, which frees memory, instead of failing. */
+    /**
+     * Whether memory is nearly full, so that writes should wait for a checkpoint, which frees memory, instead of
+     * failing.
+     */
     public boolean isMemoryTight(long memoryBytes) {
         return memoryBytes >= memoryLimitBytes / 100 * TIGHT_PERCENT;
     }
@@ -102,7 +105,7 @@ public final class SpaceQuota {
         }
     }
 
-    /** False if another change of the alarm is in progress. */
+    /** Proposes to activate or deactivate the alarm; returns false if another such proposal is in flight. */
     private boolean propose(AlarmRequest.AlarmAction action, Runnable then) {
         if (!proposing.compareAndSet(false, true)) {
             return false;

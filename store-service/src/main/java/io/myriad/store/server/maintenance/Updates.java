@@ -12,12 +12,12 @@ import io.myriad.store.state.Operation;
  */
 public final class Updates {
 
-    /** How much longer a value may be than the previous one. */
+    /** Maximum growth of a value in an update; enough to mark an object for deletion. */
     private static final int MARK_BYTES = 1024;
 
     private Updates() {}
 
-    /** Whether an operation puts nothing but keys that are there, with values that are hardly longer. */
+    /** Whether an operation puts only existing keys, with values that are at most slightly longer. */
     public static boolean isUpdate(Operation operation, StoreView view) {
         return switch (operation) {
             case Operation.Put put -> {

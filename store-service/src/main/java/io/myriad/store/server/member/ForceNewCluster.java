@@ -22,7 +22,10 @@ public final class ForceNewCluster {
 
     private ForceNewCluster() {}
 
-    /** Makes a member the only one of its cluster, before it is opened. It keeps its number and that of the cluster, and votes if it did not. */
+    /**
+     * Makes a stopped member the only one of its cluster. It keeps its member ID and cluster ID, and becomes a voter if
+     * it was a learner.
+     */
     public static void apply(Path raftDirectory, Member self) throws IOException {
         StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,

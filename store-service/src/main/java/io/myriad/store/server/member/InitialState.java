@@ -26,11 +26,12 @@ public final class InitialState {
     private InitialState() {}
 
     /**
-     * Makes the files of a member, forced to disk. They are of no use if it fails; the message says why.
+     * Creates the member's files and syncs them to disk. If this throws, the files are unusable and the message gives
+     * the reason.
      *
-     * @param snapshot etcd's database
-     * @param raftDirectory where log and state are to be; there is none yet
-     * @param usableBytes how many bytes the disk of that directory has left, negative when that is not known
+     * @param snapshot the etcd snapshot file
+     * @param raftDirectory the directory for log and state, which must not exist yet
+     * @param usableBytes supplies the free disk space for that directory; negative if unknown
      */
     public static void make(Path snapshot, Path raftDirectory, List<Member> members, LongSupplier usableBytes)
             throws IOException {

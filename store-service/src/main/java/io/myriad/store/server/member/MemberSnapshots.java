@@ -86,7 +86,7 @@ final class MemberSnapshots {
         return sent == null ? checkpoint.appliedIndex() : StateCheckpoint.appliedIndex(sent);
     }
 
-    /** The full state received from another member; null if the page file is as new. */
+    /** Returns the file with the full state received from another member; null if the page file is at least as new. */
     private @Nullable Path newerState(Path directory) throws IOException {
         Path mark = directory.resolve(MARK_FILE);
         if (!Files.exists(mark)) {

@@ -91,7 +91,7 @@ public final class StoreMember implements AutoCloseable {
     public static final String PAGE_FILE = "state.pages";
     private static final Logger LOG = LoggerFactory.getLogger(StoreMember.class);
 
-    /** How long a small entry waits at most for those before it. */
+    /** Maximum time that a small log entry waits for earlier entries. */
     private static final long BATCH_WINDOW_NANOS = 20_000_000L;
 
     private final Bootstrap bootstrap;
@@ -309,8 +309,8 @@ public final class StoreMember implements AutoCloseable {
      * Publishes this member's name and client URLs to the cluster if they have changed. To be called when there is a
      * leader.
      *
-     * @param done called when this member has applied everything that was acknowledged before, so that the next one can be
-     *            stopped, or a learner promoted
+     * @param done called when this member has applied all previously acknowledged writes. It is then safe to restart
+     *         the next member, or to promote this one if it is a learner
      */
     public void publish(Runnable done) {
         Failpoint.BEFORE_PUBLISHING.hit();
@@ -344,12 +344,16 @@ public final class StoreMember implements AutoCloseable {
         });
     }
 
-    /** Whether this member's vote counts. That of one that was just added does not until it has the log. */
+    /**
+     * Whether this member is a voter in the Raft configuration. A newly added member becomes one when it has caught up.
+     */
     public boolean isVoter() {
         return log.group().isVoter(bootstrap.self().id());
     }
 
-    /** Compares this member's data with that of the others before it serves clients, if enabled; throws if they differ. */
+    /**
+     * Compares this member's data with that of the others before it serves clients, if enabled; throws if they differ.
+     */
     public void checkAtStart() throws IOException {
         corruption.atStart();
     }
@@ -374,7 +378,7 @@ public final class StoreMember implements AutoCloseable {
         return state.export(cluster.current());
     }
 
-    /** The disk of this member's directory. */
+    /** Returns the free space monitor of this member's data directory. */
     public DiskSpace disk() {
         return disk;
     }
@@ -384,7 +388,7 @@ public final class StoreMember implements AutoCloseable {
         propose(Command.MEMBERS_INITIAL, request, ignored -> {});
     }
 
-    /** This member cannot go on, as when it was removed from the cluster. */
+    /** Stops this member with a reason, for example because it was removed from the cluster. */
     private void end(String reason) {
         failure = reason;
         failed.complete(reason);
@@ -439,7 +443,10 @@ public final class StoreMember implements AutoCloseable {
         }
     }
 
-    /** Ending leases reduces the load on the cluster. */
+    /**
+     * Whether an operation is accepted even when the proposal queue is full. Lease revocations can be, because they
+     * reduce the load.
+     */
     private boolean isUrgent(Command command) {
         return options.leases().endFirst() && (command == Command.LEASE_REVOKE || command == Command.LEASE_EXPIRE);
     }
@@ -500,7 +507,7 @@ public final class StoreMember implements AutoCloseable {
         }
     }
 
-    /** The published state has changed. */
+    /** Called when a new state has been published. */
     private void changed() {
         watches.wake();
         if (state.isOpen()) {
@@ -515,7 +522,7 @@ public final class StoreMember implements AutoCloseable {
         }
         LOG.error("Member can no longer write: {}", reason);
         if (!state.isOpen()) {
-            return; // the start fails and reports it
+            return; // still starting: the startup fails and reports the reason
         }
         proposals.failAll(StoreError.NO_SPACE);
         failed.complete(reason);

@@ -24,8 +24,9 @@ import io.myriad.store.state.Command;
 import io.myriad.store.state.StoreError;
 
 /**
- * Replaces a member that has lost its data by a new one at the same URLs, as {@code member remove} and {@code member
- * add} do. It cannot go on under its ID: it may have acknowledged entries and given votes that it does not remember.
+ * Replaces a member that has lost its data by a new one with the same peer URLs, like {@code member remove} followed by
+ * {@code member add}. It must not keep its ID, because it no longer knows the entries that it acknowledged and the
+ * votes that it cast.
  */
 public final class Succession {
 
@@ -45,13 +46,13 @@ public final class Succession {
     }
 
     /**
-     * Makes a place for the new member, unless an earlier start has done so. Blocks.
+     * Removes the lost member and adds the new one, unless an earlier start has already done so. Blocks.
      *
      * @param cluster the members of the running cluster
-     * @param urls the peer URLs of the lost member and of the new one
-     * @param tls what to connect to the others with; null: plaintext
-     * @return the members afterwards, the new one included
-     * @throws IOException with a message for the user if the cluster refuses
+     * @param urls the peer URLs of both the lost and the new member
+     * @param tls TLS context for connecting to the other members; null for plaintext
+     * @return the resulting members, including the new one
+     * @throws IOException with a message for the user if the cluster rejects the change
      */
     public static MemberListResponse begin(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls)
             throws IOException, InterruptedException {
@@ -73,7 +74,7 @@ public final class Succession {
                 .orElse(null);
     }
 
-    /** Asks one member after the other until the leader has made the change. */
+    /** Sends a membership change to each member in turn until the leader has applied it. */
     private void change(Command command, MessageLite request) throws IOException, InterruptedException {
         byte[] body = ClusterChanges.encode(command, request.toByteArray());
         List<String> others = cluster.getMembersList().stream().flatMap(member -> member.getPeerURLsList().stream())
@@ -96,7 +97,7 @@ public final class Succession {
         }
     }
 
-    /** Null if the change was made. */
+    /** Sends a membership change to one member; returns the error, or null on success. */
     private @Nullable StoreError ask(String url, byte[] body) throws InterruptedException {
         URI uri = URI.create(url);
         byte[] answer = MemberQuery.ask(cluster.getHeader().getClusterId(),

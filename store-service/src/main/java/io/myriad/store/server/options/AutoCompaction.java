@@ -8,6 +8,6 @@ public sealed interface AutoCompaction {
     /** Keeps history younger than this. */
     record Periodic(Duration retention) implements AutoCompaction {}
 
-    /** The newest so many revisions. */
+    /** Keeps this many of the newest revisions. */
     record Revisions(long retention) implements AutoCompaction {}
 }

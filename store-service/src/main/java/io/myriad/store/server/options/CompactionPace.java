@@ -10,6 +10,6 @@ import java.util.concurrent.TimeUnit;
  */
 public record CompactionPace(int batchVersions, long restNanos) {
 
-    /** As etcd has it. */
+    /** etcd's defaults. */
     public static final CompactionPace STANDARD = new CompactionPace(1000, TimeUnit.MILLISECONDS.toNanos(10));
 }

@@ -12,7 +12,7 @@ public final class Headers {
         return withoutRevision(member).toBuilder().setRevision(member.view().revision()).build();
     }
 
-    /** As etcd answers calls that have nothing to do with keys. */
+    /** Returns a header without a revision, as etcd sends for calls that do not involve keys. */
     public static ResponseHeader withoutRevision(StoreMember member) {
         return ResponseHeader.newBuilder().setClusterId(member.bootstrap().clusterId())
                 .setMemberId(member.bootstrap().self().id()).setRaftTerm(member.term()).build();

@@ -23,7 +23,7 @@ import io.myriad.store.state.StoreError;
 
 /**
  * Identifies the caller of a request by its token, or by the common name of its client certificate if those are
- * checked. Only used while authentication is enabled. An invalid token fails the request; on a watch stream it fails
+ * verified. Only used while authentication is enabled. An invalid token fails the request; on a watch stream it fails
  * each new watcher but not the stream.
  */
 public final class Identities implements ServerInterceptor {
@@ -38,14 +38,17 @@ public final class Identities implements ServerInterceptor {
     private final boolean certificates;
 
     /**
-     * The caller's identity, or why its token is invalid.
+     * The caller's identity, or the reason why its token is invalid.
      *
-     * @param error null if nothing is
+     * @param error the authentication error, or null
      */
     public record Identity(Caller caller, @Nullable StoreError error) {
         static final Identity NOBODY = new Identity(Caller.NOBODY, null);
 
-        /** The current identity on a long-lived stream. The auth revision of a token does not change. */
+        /**
+         * Returns the caller at the current auth revision, for long-lived streams. Pinned tokens keep the revision at
+         * which they were issued.
+         */
         public Caller at(AuthState state, Tokens tokens) {
             return caller.name().isEmpty() || tokens.arePinned()
                     ? caller
@@ -53,7 +56,7 @@ public final class Identities implements ServerInterceptor {
         }
     }
 
-    /** @param certificates whether certificates of clients are checked, and say who they are */
+    /** @param certificates whether client certificates are verified and can identify users */
     public Identities(Supplier<AuthState> auth, Tokens tokens, boolean certificates) {
         this.auth = auth;
         this.tokens = tokens;

@@ -14,7 +14,7 @@ import io.myriad.api.codec.MalformedException;
 import io.myriad.store.state.OperationDecoder;
 import io.myriad.store.state.StoreError;
 
-/** Rejects what etcd rejects on a learner: everything except serializable ranges, status and snapshots. */
+/** Rejects the calls that an etcd learner rejects: all except serializable ranges, status and snapshots. */
 public final class LearnerCalls implements ServerInterceptor {
 
     private static final Set<String> ALLOWED = Set.of("etcdserverpb.Maintenance/Status",
@@ -24,7 +24,7 @@ public final class LearnerCalls implements ServerInterceptor {
 
     private final BooleanSupplier learner;
 
-    /** @param learner whether this member is one */
+    /** @param learner whether this member is currently a learner */
     public LearnerCalls(BooleanSupplier learner) {
         this.learner = learner;
     }
@@ -66,7 +66,7 @@ public final class LearnerCalls implements ServerInterceptor {
         try {
             return OperationDecoder.range(request).serializable();
         } catch (MalformedException e) {
-            return true; // refused for that
+            return true; // let the service reject it as malformed
         }
     }
 }

@@ -12,7 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.myriad.store.grpc.MessageStream;
 import io.myriad.store.wire.WireMessage;
 
-/** gRPC marshallers: requests are passed as byte arrays, responses as the arrays that they consist of. */
+/** gRPC marshallers that pass requests as byte arrays, and responses as {@link WireMessage}s without copying them. */
 public final class Marshallers {
 
     public static final MethodDescriptor.Marshaller<byte[]> BYTES = new BytesMarshaller();
@@ -20,7 +20,7 @@ public final class Marshallers {
 
     private Marshallers() {}
 
-    /** A generated message as a response. */
+    /** Encodes a generated protobuf message as a response. */
     public static WireMessage of(MessageLite message) {
         return WireMessage.of(message.toByteArray());
     }

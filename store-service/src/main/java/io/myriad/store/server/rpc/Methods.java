@@ -26,25 +26,25 @@ public final class Methods {
 
     private Methods() {}
 
-    /** Handles a request; exactly one answer. Runs on an event loop. */
+    /** Handles a unary call and responds exactly once. Runs on an event loop. */
     @FunctionalInterface
     public interface Unary {
         void call(byte[] request, Responder responder);
     }
 
-    /** Handles a call whose answer is a stream. */
+    /** Handles a server-streaming call. */
     @FunctionalInterface
     public interface ServerStreaming {
         void call(byte[] request, ServerCallStreamObserver<WireMessage> responses);
     }
 
-    /** Handles a call that streams both ways. */
+    /** Handles a bidirectional streaming call. */
     @FunctionalInterface
     public interface Streaming {
         StreamObserver<byte[]> call(ServerCallStreamObserver<WireMessage> responses);
     }
 
-    /** A handler of one of the three shapes. */
+    /** The handler of a unary, server-streaming or bidirectional method. */
     public sealed interface Handler {
         record OfUnary(Unary unary) implements Handler {}
 
@@ -65,7 +65,7 @@ public final class Methods {
         return new Handler.OfStreaming(handler);
     }
 
-    /** A service with the methods of {@code generated} that have a handler, by name. */
+    /** Builds a service from the methods of {@code generated} that have a handler, matched by method name. */
     public static ServerServiceDefinition service(ServiceDescriptor generated, Map<String, Handler> handlers) {
         ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(generated.getName())
                 .setSchemaDescriptor(generated.getSchemaDescriptor());
@@ -99,7 +99,7 @@ public final class Methods {
 
     private static void callUnary(Unary handler, byte[] request, StreamObserver<WireMessage> observer) {
         ServerCallStreamObserver<WireMessage> responses = (ServerCallStreamObserver<WireMessage>) observer;
-        // Without a handler for it, answering a cancelled call throws.
+        // Without a cancel handler, gRPC throws when a cancelled call is answered.
         responses.setOnCancelHandler(() -> {});
         Responder responder = new Responder(responses, Identities.current().caller());
         try {
@@ -121,7 +121,7 @@ public final class Methods {
         }
     }
 
-    /** A request as a generated message. */
+    /** Parses a request as a generated protobuf message. */
     public static <T> T parse(Parser<T> parser, byte[] request) {
         try {
             return parser.parseFrom(request);

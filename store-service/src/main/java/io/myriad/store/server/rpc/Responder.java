@@ -26,7 +26,7 @@ public final class Responder {
         this.caller = caller;
     }
 
-    /** The caller. */
+    /** Returns the authenticated user of the call. */
     public Caller caller() {
         return caller;
     }

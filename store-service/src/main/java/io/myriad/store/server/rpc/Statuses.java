@@ -36,7 +36,7 @@ public final class Statuses {
         return new Stackless(Status.INVALID_ARGUMENT.withDescription(why));
     }
 
-    /** An error of what is built on keys: a text without a code. */
+    /** Returns an error with the status code UNKNOWN, as etcd's lock and election services do. */
     public static StatusException unknown(String text) {
         return new Stackless(Status.UNKNOWN.withDescription(text));
     }

@@ -50,7 +50,7 @@ final class WatchResponses implements WatchSink {
 
     @Override
     public void compacted(long watchId, long compactedRevision, long revision) {
-        send(control(watchId, 0, false, true, compactedRevision, "")); // as etcd, which names no revision then
+        send(control(watchId, 0, false, true, compactedRevision, "")); // as in etcd, the header has no revision here
     }
 
     @Override
@@ -99,7 +99,7 @@ final class WatchResponses implements WatchSink {
         }
     }
 
-    /** Events of one watcher, from {@code from} to {@code to}. */
+    /** Encodes one watcher's events from index {@code from} to {@code to} as a response. */
     private static WireMessage message(byte[] header, long watchId, KeyVersion[] events, int from, int to,
             boolean withPrevious, boolean fragment) {
         WireMessage.Builder response = new WireMessage.Builder((withPrevious ? 2 : 1) * (to - from) + 1)
@@ -109,7 +109,7 @@ final class WatchResponses implements WatchSink {
                 : new byte[to - from][];
         for (int i = from; i < to; i++) {
             KeyVersion event = events[i];
-            // Taken once: between sizing and writing a version may lose its value.
+            // Read the bytes once: the value may be evicted between sizing and writing.
             byte[] keyValue = event.keyValue();
             byte[] before = previous[i - from];
             response.prefix(EVENTS_FIELD,
