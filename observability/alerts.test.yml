@@ -33,12 +33,12 @@ tests:
         alertname: StoreManyLeaderChanges
         exp_alerts:
           - exp_labels: {severity: warning, job: store, instance: a}
-            exp_annotations: {summary: "Store a sees its leader change every few minutes; members are too slow for each other, or their network is"}
+            exp_annotations: {summary: "Store a sees frequent leader changes; the members are overloaded or their network is slow"}
       - eval_time: 11m
         alertname: WorkQueueGrows
         exp_alerts:
           - exp_labels: {severity: warning, job: controller, instance: a, name: q}
-            exp_annotations: {summary: The queue q of a has not been shorter than 100 for ten minutes}
+            exp_annotations: {summary: Work queue q on a has had more than 100 items for ten minutes}
 
   - name: no service answers, or there is no series of it at all
     interval: 1m
@@ -49,11 +49,11 @@ tests:
         alertname: StoreMissing
         exp_alerts:
           - exp_labels: {severity: critical, job: store}
-            exp_annotations: {summary: "No store answers; the cluster serves what is cached, and nothing can be written"}
+            exp_annotations: {summary: "No store member is reachable; writes fail and only cached reads are served"}
       - eval_time: 5m
         alertname: NoLeader
         exp_alerts:
           - exp_labels: {severity: critical, job: controller}
-            exp_annotations: {summary: "No controllers are at work, all replicas being down or none of them leading"}
+            exp_annotations: {summary: "No controller replica is the leader, so no controllers are running"}
           - exp_labels: {severity: critical, job: scheduler}
-            exp_annotations: {summary: "No pod is scheduled, all replicas being down or none of them leading"}
+            exp_annotations: {summary: "No scheduler replica is the leader, so no pods are scheduled"}

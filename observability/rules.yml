@@ -1,40 +1,41 @@
-# Alerts for what somebody has to act on: a control plane that loses work or is about to. Each selects by job, which is the service, so that the host cluster's own
-# API server does not count. The chart brings them as a PrometheusRule, a release at a time. alerts.test.yml has what makes them fire and what does not.
+# Alerts for conditions that need an operator's action. Each rule selects by job, which names the service, so that the
+# host cluster's own API server is excluded. The Helm chart installs them as one PrometheusRule per release.
+# alerts.test.yml has their unit tests.
 groups:
   - name: store
     rules:
       - alert: StoreMissing
-        # Of replicas that are gone there may be no series at all.
+        # absent(): deleted replicas may have no series at all.
         expr: absent(up{job="store"} == 1)
         for: 2m
         labels: {severity: critical, job: store}
         annotations:
-          summary: No store answers; the cluster serves what is cached, and nothing can be written
+          summary: No store member is reachable; writes fail and only cached reads are served
       - alert: StoreWithoutLeader
         expr: etcd_server_has_leader{job="store"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Store {{ $labels.instance }} knows no leader; nothing can be written through it
+          summary: Store {{ $labels.instance }} has no leader and cannot process writes
       - alert: StoreMemberDown
         expr: up{job="store"} == 0
         for: 3m
         labels: {severity: warning}
         annotations:
-          summary: Store {{ $labels.instance }} does not answer; one more failure of three stops all writes
+          summary: Store {{ $labels.instance }} is down; in a cluster of three, one more failure loses the quorum
       - alert: StoreSlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="store"}[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: One force of the log to disk in a hundred takes more than half a second on {{ $labels.instance }}
+          summary: The 99th percentile of WAL fsync latency on {{ $labels.instance }} is above 500 ms
       - alert: StoreManyLeaderChanges
-        # Elections while members start are none of anybody's business; those that go on are.
+        # The long 'for' ignores the elections that are normal while members start.
         expr: increase(etcd_server_leader_changes_seen_total{job="store"}[10m]) >= 3
         for: 20m
         labels: {severity: warning}
         annotations:
-          summary: Store {{ $labels.instance }} sees its leader change every few minutes; members are too slow for each other, or their network is
+          summary: Store {{ $labels.instance }} sees frequent leader changes; the members are overloaded or their network is slow
 
   - name: apiserver
     rules:
@@ -45,13 +46,13 @@ groups:
         for: 1m
         labels: {severity: critical, job: apiserver}
         annotations:
-          summary: No API server answers
+          summary: No API server is reachable
       - alert: ApiServerDown
         expr: up{job="apiserver"} == 0
         for: 3m
         labels: {severity: critical}
         annotations:
-          summary: API server {{ $labels.instance }} does not answer
+          summary: API server {{ $labels.instance }} is down
       - alert: ApiServerErrors
         expr: |
           sum by (instance) (rate(apiserver_request_total{job="apiserver",code=~"5.."}[5m]))
@@ -59,19 +60,19 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: More than 3 % of the requests to {{ $labels.instance }} fail
+          summary: More than 3% of the requests to {{ $labels.instance }} fail with a 5xx status
       - alert: ApiServerDropsRequests
         expr: sum by (instance) (rate(apiserver_dropped_requests_total{job="apiserver"}[5m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: API server {{ $labels.instance }} has turned requests away for ten minutes
+          summary: API server {{ $labels.instance }} has been dropping requests for ten minutes
       - alert: ExtensionServerDown
         expr: max by (name) (aggregator_unavailable_apiservice{job="apiserver"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The server of APIService {{ $labels.name }} does not answer
+          summary: The aggregated APIService {{ $labels.name }} is unavailable
 
   - name: controller
     rules:
@@ -80,20 +81,20 @@ groups:
         for: 1m
         labels: {severity: critical, job: controller}
         annotations:
-          summary: No controllers are at work, all replicas being down or none of them leading
+          summary: No controller replica is the leader, so no controllers are running
       - alert: TwoLeaders
-        # Replicas are asked one after the other, so for a moment both may have said yes.
+        # Replicas are scraped at different times, so two may briefly appear as leaders during a hand-over.
         expr: sum by (job, name) (leader_election_master_status{job="controller"}) > 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} replicas of the controllers say that they lead"
+          summary: "{{ $value }} controller replicas report being the leader"
       - alert: WorkQueueGrows
         expr: workqueue_depth{job="controller"} > 100
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The queue {{ $labels.name }} of {{ $labels.instance }} has not been shorter than 100 for ten minutes
+          summary: Work queue {{ $labels.name }} on {{ $labels.instance }} has had more than 100 items for ten minutes
 
   - name: scheduler
     rules:
@@ -102,16 +103,16 @@ groups:
         for: 1m
         labels: {severity: critical, job: scheduler}
         annotations:
-          summary: No pod is scheduled, all replicas being down or none of them leading
+          summary: No scheduler replica is the leader, so no pods are scheduled
       - alert: TwoLeaders
         expr: sum by (job, name) (leader_election_master_status{job="scheduler"}) > 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} replicas of the scheduler say that they lead"
+          summary: "{{ $value }} scheduler replicas report being the leader"
       - alert: PodsPending
         expr: max(scheduler_pending_pods{job="scheduler",queue="unschedulable"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} pods have found no node for a quarter of an hour"
+          summary: "{{ $value }} pods are unschedulable, and there have been such pods for 15 minutes"

@@ -41,7 +41,7 @@ class PrometheusTest {
     /** Holds several scrapes. */
     private static final String RATE_INTERVAL = "30s";
     /** A percentile of what has not happened in the last half minute is no number; that the metric is there, the other test sees. */
-    private static final Set<String> QUIET = Set.of("Wait for a consistent read");
+    private static final Set<String> QUIET = Set.of("Consistent read wait time");
 
     @TempDir
     static Path home;
