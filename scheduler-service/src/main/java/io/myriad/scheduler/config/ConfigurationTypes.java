@@ -33,7 +33,7 @@ final class ConfigurationTypes {
             "tlsConfig", type("ExtenderTLSConfig", "insecure", FLAG, "serverName,certFile,keyFile,caFile", TEXT,
                     "certData,keyData,caData", scalar(Shape.ScalarKind.BYTES)));
 
-    /** The file as a whole. */
+    /** The root type. */
     static final ObjectType CONFIGURATION = object("KubeSchedulerConfiguration", "apiVersion,kind", TEXT, "parallelism",
             INT, "leaderElection",
             type("LeaderElectionConfiguration", "leaderElect", FLAG, "leaseDuration,renewDeadline,retryPeriod",
@@ -47,7 +47,7 @@ final class ConfigurationTypes {
 
     private ConfigurationTypes() {}
 
-    /** The type of a plugin's arguments, or null when it has none. */
+    /** Returns the type of a plugin's arguments, or null if it has none. */
     static @Nullable ObjectType arguments(String plugin) {
         Shape resources = list(type("ResourceSpec", "name", TEXT, "weight", LONG));
         Shape shape = list(type("UtilizationShapePoint", "utilization,score", INT));
@@ -99,7 +99,7 @@ final class ConfigurationTypes {
         return new Shape.Structure(object(name, fields));
     }
 
-    /** @param fields names, several with commas, and then their shape, and so on */
+    /** @param fields alternating field names (several may be joined by commas) and their shapes */
     private static ObjectType object(String name, Object... fields) {
         Map<String, Shape> shapes = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {

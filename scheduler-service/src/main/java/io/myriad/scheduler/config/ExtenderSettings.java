@@ -7,27 +7,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An extender: a program that is asked over HTTP.
+ * The configuration of a scheduler extender, an external service that is called over HTTP.
  *
- * @param url where it is; the verbs are appended
- * @param filter the verb that leaves out nodes, or empty
- * @param prioritize the verb that scores nodes, or empty
- * @param weight what its scores are multiplied with
- * @param preempt the verb that judges victims, or empty
- * @param bind the verb that binds pods, or empty
- * @param timeout how long it may take
- * @param knowsNodes whether names of nodes are enough for it
- * @param resources it is only asked about pods that request one of them; empty for all pods
- * @param ignorable whether pods are scheduled without it when it fails
+ * @param url the URL prefix, to which the verbs are appended
+ * @param filter the filter verb, or empty
+ * @param prioritize the prioritize verb, or empty
+ * @param weight the multiplier for its scores
+ * @param preempt the preempt verb, or empty
+ * @param bind the bind verb, or empty
+ * @param timeout the timeout of a call
+ * @param knowsNodes {@code nodeCacheCapable}: whether it is sent node names instead of Node objects
+ * @param resources its managed resources; it is called only for pods that request one, or for all pods if empty
+ * @param ignorable whether scheduling continues when it fails
  */
 public record ExtenderSettings(URI url, String filter, String prioritize, long weight, String preempt, String bind,
         Duration timeout, boolean knowsNodes, Set<String> resources, boolean ignorable, Tls tls) {
     /**
-     * How it is trusted, and how it knows the scheduler. Everything is PEM text.
+     * The TLS configuration of an extender. Certificates and keys are in PEM format.
      *
-     * @param anyServer whether its certificate does not matter
-     * @param authorities who may have signed it; null for those that the JDK knows
-     * @param certificate the scheduler's, or null
+     * @param anyServer whether server certificate verification is skipped
+     * @param authorities the trusted CAs, or null for the JDK's defaults
+     * @param certificate the scheduler's client certificate, or null
      */
     public record Tls(boolean anyServer, byte @Nullable [] authorities, byte @Nullable [] certificate,
             byte @Nullable [] key) {}

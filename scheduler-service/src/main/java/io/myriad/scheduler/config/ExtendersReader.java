@@ -25,14 +25,14 @@ final class ExtendersReader {
 
     private final Findings findings;
     private final Set<String> managed = new HashSet<>();
-    /** Resources that the scheduler leaves to extenders. */
+    /** The managed resources with {@code ignoredByScheduler}. */
     final Set<String> ignored = new HashSet<>();
 
     ExtendersReader(Findings findings) {
         this.findings = findings;
     }
 
-    /** The extenders in the order in which they are asked: those that may fail come last. */
+    /** Returns the extenders in call order, with ignorable ones last. */
     List<ExtenderSettings> read(JsonNode list) {
         List<ExtenderSettings> extenders = new ArrayList<>();
         for (JsonNode given : list) {
@@ -80,7 +80,7 @@ final class ExtendersReader {
                 return url;
             }
         } catch (IllegalArgumentException e) {
-            // said below
+            // reported below
         }
         findings.add(FieldError.invalid(at + ".urlPrefix", text, "must be an http or https URL"));
         return URI.create("http://invalid");

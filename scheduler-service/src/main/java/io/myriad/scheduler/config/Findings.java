@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.myriad.api.FieldError;
 
-/** What is wrong with a configuration, in the order in which it was found. */
+/** Collects the validation errors of a configuration, in order. */
 final class Findings {
     private final List<String> errors = new ArrayList<>();
 
@@ -19,7 +19,7 @@ final class Findings {
         }
     }
 
-    /** @throws IllegalArgumentException that says everything, as upstream does, when something is wrong */
+    /** @throws IllegalArgumentException if there are errors, aggregated into one message as upstream does */
     void raise() {
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(

@@ -13,11 +13,11 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.FieldError;
 
 /**
- * Which plugins a profile enables at which extension point. Sets for one point go before {@code multiPoint}, which enables a
- * plugin wherever it has something to do.
+ * The plugins that a profile enables at each extension point. The set for a specific point takes precedence over
+ * {@code multiPoint}, which enables a plugin at every point that it implements.
  */
 final class PluginSets {
-    /** Upstream's plugins in the order of its default profile, with their extension points and their weight. */
+    /** Upstream's plugins in the order of its default profile, with their weights and extension points. */
     private static final Map<String, Entry> PLUGINS = table("""
             SchedulingGates 0 preEnqueue
             PrioritySort 0 queueSort
@@ -52,7 +52,7 @@ final class PluginSets {
     private final Map<String, Map<String, Integer>> enabled = new LinkedHashMap<>();
     private final String profile;
 
-    /** @param profile the name of the scheduler, for messages */
+    /** @param profile the scheduler name, for error messages */
     PluginSets(String profile, JsonNode plugins) {
         this.profile = profile;
         Map<String, Integer> everywhere = everywhere(plugins.path("multiPoint"));
@@ -122,18 +122,18 @@ final class PluginSets {
         }
     }
 
-    /** Whether the plugin takes part at the extension point. */
+    /** Whether the plugin is enabled at the extension point. */
     boolean has(String point, String plugin) {
         return enabled.getOrDefault(point, Map.of()).containsKey(plugin);
     }
 
-    /** What the plugin's score is multiplied with; 0 when it gives none. */
+    /** Returns the plugin's score weight, or 0 if it is not enabled for scoring. */
     int weight(String plugin) {
         Integer weight = enabled.getOrDefault("score", Map.of()).get(plugin);
         return weight == null ? 0 : Math.max(weight, 1);
     }
 
-    /** Refuses what cannot work, and what only upstream can do. */
+    /** Rejects invalid plugin sets, and those that only upstream supports. */
     void validate(String path, JsonNode plugins, Findings findings) {
         for (String point : POINTS) {
             int index = 0;
@@ -163,8 +163,8 @@ final class PluginSets {
     }
 
     /**
-     * A plugin does its work in one step here, so that its preparation cannot be left out. To prepare in vain is harmless, except
-     * where upstream already refuses pods then.
+     * Rejects a plugin that is enabled at Filter or Score without its PreFilter or PreScore, since both are one step
+     * here. The reverse is harmless, except for plugins whose upstream PreFilter can reject pods.
      */
     private void prepared(String path, String before, String point, Findings findings) {
         for (String name : new TreeSet<>(PLUGINS.keySet())) {

@@ -5,13 +5,13 @@ import java.util.List;
 import io.myriad.scheduler.core.Profile;
 
 /**
- * How pods are scheduled.
+ * The scheduler's validated configuration.
  *
- * @param profiles at least one; pods choose by the name of the scheduler
- * @param extenders who is asked as well, in this order
- * @param firstBackoffMillis how long a pod rests after its first failure
- * @param longestBackoffMillis how long it rests at most
- * @param withoutEffect fields that were given, and that set nothing here
+ * @param profiles at least one profile; pods select one by {@code schedulerName}
+ * @param extenders the extenders, in call order
+ * @param firstBackoffMillis a pod's backoff after its first failed attempt
+ * @param longestBackoffMillis a pod's maximum backoff
+ * @param withoutEffect the fields that were set but have no effect in this scheduler
  */
 public record Scheduling(List<Profile> profiles, List<ExtenderSettings> extenders, long firstBackoffMillis,
         long longestBackoffMillis,
@@ -22,7 +22,7 @@ public record Scheduling(List<Profile> profiles, List<ExtenderSettings> extender
         withoutEffect = List.copyOf(withoutEffect);
     }
 
-    /** Upstream's defaults, for pods that name this scheduler. */
+    /** Returns upstream's default configuration, with one profile for the given scheduler name. */
     public static Scheduling standard(String schedulerName) {
         return new Scheduling(List.of(Profile.standard(schedulerName)), List.of(), 1_000, 10_000, List.of());
     }

@@ -1,4 +1,7 @@
-/** Reads {@code KubeSchedulerConfiguration}: strict decoding, upstream's defaults and validation, and what follows for the core. */
+/**
+ * Reads {@code KubeSchedulerConfiguration}: strict decoding, upstream's defaults and validation, and conversion to the
+ * core's profiles.
+ */
 @NullMarked
 package io.myriad.scheduler.config;
 

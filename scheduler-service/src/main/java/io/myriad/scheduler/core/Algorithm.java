@@ -3,13 +3,13 @@ package io.myriad.scheduler.core;
 import java.util.random.RandomGenerator;
 
 /**
- * What finds nodes for the pods of a profile.
+ * The scheduling algorithm of one profile.
  *
- * @param placer finds one that has room
- * @param preemptor finds one where room can be made
+ * @param placer selects a feasible node
+ * @param preemptor finds a node where preemption makes the pod fit
  */
 public record Algorithm(Profile profile, Placer placer, Preemptor preemptor) {
-    /** The algorithm of a profile; those of several can share the cluster. */
+    /** Creates the algorithm for a profile. Several profiles can share one cluster state. */
     public static Algorithm of(Profile profile, ClusterState cluster, Extenders extenders,
             RandomGenerator random) {
         Placer placer = new Placer(cluster, profile, extenders, random);

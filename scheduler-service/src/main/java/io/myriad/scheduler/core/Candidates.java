@@ -5,28 +5,31 @@ import java.util.Arrays;
 import io.myriad.scheduler.model.Toleration;
 
 /**
- * The nodes that a pod class chooses from, with the part of their evaluation that stays valid while a node does not
- * change. The next pod of the class compares versions instead of evaluating again: after one placement that is one node
- * of hundreds.
+ * The candidate nodes of a pod equivalence class, with the filter and score results that stay valid while a node is
+ * unchanged. The next pod of the class compares node versions instead of evaluating again; a placement invalidates only
+ * one node out of hundreds.
  *
- * <p>
- * Nodes that can never take the class are left out; the list is thrown away when such a property of any node changes.
+ * <p>Nodes that fail a filter on static node properties are omitted. The list is discarded when such a property of any
+ * node changes.
  */
 final class Candidates {
     private static final int INITIAL = 64;
 
     NodeState[] nodes = new NodeState[INITIAL];
     long[] seen = new long[INITIAL];
-    /** Whether the node has room. What depends on domains is asked at each decision. */
+    /** Whether each node passes the resource, port and disk filters. Topology filters run for every pod. */
     boolean[] roomy = new boolean[INITIAL];
     int[] own = new int[INITIAL];
     int[] discouraged = new int[INITIAL];
     int[] preference = new int[INITIAL];
     int size;
-    /** Where in the cluster's order the search began, and how many nodes it has looked at. */
+    /**
+     * The position in the cluster's node order where the search started. {@link #scanned} nodes were evaluated from
+     * there.
+     */
     final int start;
     int scanned;
-    /** Whether all nodes have been looked at. */
+    /** Whether all nodes have been evaluated. */
     boolean complete;
     final long structureEpoch;
     final long imageEpoch;
@@ -40,7 +43,7 @@ final class Candidates {
         this.bornMillis = nowMillis;
     }
 
-    /** Whether the list still holds for the class. A complete one does not age. */
+    /** Whether the list is still valid for the class. Only a sampled list expires by age or use. */
     boolean holds(ClusterState cluster, PodClass pods, long nowMillis, int wanted) {
         return structureEpoch == cluster.structureEpoch()
                 && (imageEpoch == cluster.images.epoch() || !cluster.images.knowsAny(pods.template.images()))
@@ -61,7 +64,7 @@ final class Candidates {
         evaluate(size++, pods, cluster);
     }
 
-    /** Brings the entry up to date when its node has changed. */
+    /** Re-evaluates an entry if its node has changed. */
     void update(int index, PodClass pods, ClusterState cluster) {
         if (seen[index] != nodes[index].version) {
             evaluate(index, pods, cluster);

@@ -20,10 +20,10 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.Workload;
 
 /**
- * The scheduler's state of the cluster: nodes, their pods including assumed ones, and the counters that filters and
- * scores read. Updates are incremental, except when the labels of a node change or a new kind of pod is counted first.
+ * The scheduler cache: nodes, their pods including assumed ones, and the counters that filters and scores read. Updates
+ * are incremental, except when a node's labels change or a new counter is created.
  *
- * <p>Used by one thread. Pod templates are compared by identity.
+ * <p>Not thread-safe. Pod templates are compared by identity.
  */
 public final class ClusterState {
     final ResourceNumbers resources = new ResourceNumbers();
@@ -51,19 +51,19 @@ public final class ClusterState {
         this.devices = devices;
     }
 
-    /** Its ResourceClaims and devices. */
+    /** Returns the state of ResourceClaims and devices. */
     public DeviceState devices() {
         return devices;
     }
 
-    /** Its claims and volumes. */
+    /** Returns the state of PersistentVolumeClaims and volumes. */
     public VolumeState volumes() {
         return volumes;
     }
 
     // ---- nodes
 
-    /** A node exists and is as given. */
+    /** Adds or updates a node. */
     public void setNode(Node node) {
         NodeState state = stateOf(node.name());
         Node before = state.node;
@@ -87,7 +87,7 @@ public final class ClusterState {
         touch(state);
     }
 
-    /** A node is gone. Its pods stay known until they go too. */
+    /** Removes a node. Its pods stay in the cache until they are deleted too. */
     public void removeNode(String name) {
         Integer id = ids.get(name);
         if (id == null || nodes[id].node == null) {
@@ -103,13 +103,13 @@ public final class ClusterState {
         dropIfUnused(state);
     }
 
-    /** The node of this name, or null. */
+    /** Returns the named node, or null. */
     public @Nullable Node node(String name) {
         Integer id = ids.get(name);
         return id == null ? null : nodes[id].node;
     }
 
-    /** How many nodes there are. */
+    /** Returns the number of nodes. */
     public int nodes() {
         return registered;
     }
@@ -144,7 +144,7 @@ public final class ClusterState {
 
     // ---- pods
 
-    /** A pod is on its node, whether bound or only meant to be. */
+    /** Adds a bound or assumed pod to its node. */
     public void addPod(Pod pod) {
         NodeState node = stateOf(pod.node());
         TemplateState template = counters.template(pod.template());
@@ -154,7 +154,7 @@ public final class ClusterState {
         touch(node);
     }
 
-    /** A pod is not on its node any more. */
+    /** Removes a pod from its node. */
     public void removePod(Pod pod) {
         NodeState node = stateOf(pod.node());
         Pod known = node.find(pod.uid());
@@ -167,7 +167,7 @@ public final class ClusterState {
         dropIfUnused(node);
     }
 
-    /** A pod on a node is as given now, on the same node. */
+    /** Updates a pod that stays on the same node. */
     public void updatePod(Pod pod) {
         NodeState node = stateOf(pod.node());
         Pod known = node.find(pod.uid());
@@ -179,13 +179,13 @@ public final class ClusterState {
         }
     }
 
-    /** The pods on a node, in no order. */
+    /** Returns the pods on a node, in no particular order. */
     public List<Pod> podsOn(String name) {
         Integer id = ids.get(name);
         return id == null ? List.of() : List.copyOf(nodes[id].pods);
     }
 
-    /** Room is being made for a pod on this node: pods of no higher priority must leave it free. */
+    /** Nominates a pod for a node. Pods of equal or lower priority must leave room for it there. */
     public void nominate(Pod pod, String name) {
         NodeState node = state(name);
         if (node != null) {
@@ -198,7 +198,7 @@ public final class ClusterState {
         }
     }
 
-    /** The pod, by uid, has no room waiting for it any more. */
+    /** Clears the nomination of the pod with this UID. */
     public void withdraw(String uid) {
         String name = nominated.remove(uid);
         NodeState node = name == null ? null : state(name);
@@ -208,30 +208,30 @@ public final class ClusterState {
         }
     }
 
-    /** The pods for which room is being made on a node. */
+    /** Returns the pods nominated for a node. */
     public List<Pod> nominatedOn(String name) {
         NodeState node = state(name);
         return node == null ? List.of() : List.copyOf(node.nominated);
     }
 
-    // ---- what pods refer to
+    // ---- namespaces, services and workloads
 
-    /** A namespace has these labels; null when it is gone. */
+    /** Sets a namespace's labels, or removes the namespace if they are null. */
     public void setNamespace(String name, @Nullable Map<String, String> labels) {
         counters.setNamespace(name, labels);
     }
 
-    /** A service has this selector; null when it is gone or has none. */
+    /** Sets a Service's selector; null if the Service was deleted or has none. */
     public void setService(String namespace, String name, @Nullable Map<String, String> selector) {
         workloads.setService(namespace, name, selector);
     }
 
-    /** A controller has this selector; null when it is gone. */
+    /** Sets a workload controller's selector; null if it was deleted. */
     public void setWorkload(String namespace, Workload workload, @Nullable LabelSelector selector) {
         workloads.setWorkload(namespace, workload, selector);
     }
 
-    /** Every node that is registered or has pods. */
+    /** Returns the state of every node that exists or still has pods. */
     private List<NodeState> states() {
         List<NodeState> states = new ArrayList<>(ids.size());
         for (int id = 0; id < bound; id++) {
@@ -243,7 +243,7 @@ public final class ClusterState {
         return states;
     }
 
-    // ---- for the search
+    // ---- node search
 
     @Nullable
     NodeState state(String name) {
@@ -255,12 +255,15 @@ public final class ClusterState {
         return nodes[id];
     }
 
-    /** Changes when nodes come, go, or change in what does not depend on their pods. */
+    /**
+     * Returns a counter that changes when a node is added or removed, or a property that is independent of its pods
+     * changes.
+     */
     long structureEpoch() {
         return structureEpoch;
     }
 
-    /** The nodes in the order of the search: one of each zone in turn, so that a partial search meets all zones. */
+    /** Returns the node IDs in search order: round-robin across zones, so that a partial search covers all zones. */
     int[] order() {
         if (orderEpoch != structureEpoch) {
             order = interleaved();

@@ -16,16 +16,16 @@ import io.myriad.scheduler.model.PodAffinities;
 import io.myriad.scheduler.model.PodTemplate;
 
 /**
- * All counters over pods, shared by everybody who needs the same ones and dropped with their last user.
+ * The reference-counted pod counters for topology spreading and inter-pod affinity. Pod classes with equal requirements
+ * share a counter.
  *
- * <p>
- * A pod class asks for counters when it is first scheduled; from then on every pod that comes or goes updates them, so
- * that a decision reads spread and affinity of a node in constant time. Three things are indexed: which counters count a
- * template's pods (kept in the template's state), which counters have to be looked at for a new template (by namespace),
- * and which affinity terms pods have brought with them.
+ * <p>A pod class acquires its counters when it is first scheduled. From then on each added or removed pod updates them,
+ * so a node's spread and affinity counts can be read in constant time. Three things are indexed: the counters that
+ * match each template (in its {@link TemplateState}), the counters to test against a new template (by namespace), and
+ * the affinity terms of existing pods.
  */
 final class CounterIndex {
-    /** What two classes must agree on to share a counter by domain. */
+    /** Pod classes with equal keys share a domain counter. */
     private record DomainKey(PodMatcher matcher, String topologyKey, NodeGate.@Nullable Rules rules, boolean minimum) {}
 
     private final Map<PodTemplate, TemplateState> templates = new IdentityHashMap<>();
@@ -43,7 +43,7 @@ final class CounterIndex {
     private final Supplier<List<NodeState>> nodes;
     private long termEpoch;
 
-    /** @param nodes all nodes, asked when a counter starts */
+    /** @param nodes supplies all nodes, for initializing a new counter */
     CounterIndex(ResourceNumbers resources, Supplier<List<NodeState>> nodes) {
         this.resources = resources;
         this.nodes = nodes;
@@ -51,7 +51,7 @@ final class CounterIndex {
 
     // ---- templates
 
-    /** The state of a template, made when it is first seen. */
+    /** Returns a template's state, creating it on first use. */
     TemplateState template(PodTemplate template) {
         TemplateState known = templates.get(template);
         return known != null ? known : add(template);
@@ -80,7 +80,7 @@ final class CounterIndex {
         }
     }
 
-    /** Drops the state when nothing needs it any more. */
+    /** Removes a template's state if no pod or pod class uses it. */
     void dropIfUnused(TemplateState state) {
         if (state.pods == 0 && state.users == 0 && templates.remove(state.template) != null) {
             PodAffinities affinities = state.template.affinities();
@@ -95,24 +95,24 @@ final class CounterIndex {
         return templates.size();
     }
 
-    // ---- terms that pods bring with them
+    // ---- affinity terms of existing pods
 
-    /** Changes when the set of terms, or what they mean, changes. */
+    /** Returns a counter that changes when the set of terms, or the namespace labels that they match, change. */
     long termEpoch() {
         return termEpoch;
     }
 
-    /** The anti-affinity terms of placed pods that mean pods of this template. */
+    /** Returns the required anti-affinity terms of existing pods that match this template. */
     List<TermCounter> forbidding(PodTemplate template) {
         return meaning(template, forbidding.values());
     }
 
-    /** The affinity terms of placed pods that mean pods of this template. */
+    /** Returns the required affinity terms of existing pods that match this template. */
     List<TermCounter> requiring(PodTemplate template) {
         return meaning(template, requiring.values());
     }
 
-    /** The preferences of placed pods that mean pods of this template. */
+    /** Returns the preferred affinity and anti-affinity terms of existing pods that match this template. */
     List<TermCounter> pulling(PodTemplate template) {
         return meaning(template, pulling.values());
     }
@@ -154,7 +154,7 @@ final class CounterIndex {
         return namespaces.getOrDefault(namespace, Map.of());
     }
 
-    /** A namespace has these labels now; null when it is gone. */
+    /** Sets a namespace's labels, or removes the namespace if they are null. */
     void setNamespace(String name, @Nullable Map<String, String> labels) {
         Map<String, String> before = labels == null
                 ? namespaces.remove(name)
@@ -213,10 +213,10 @@ final class CounterIndex {
     }
 
     /**
-     * A counter by domain.
+     * Acquires a counter of matching pods per topology domain.
      *
-     * @param rules which nodes count, or null for all
-     * @param minimum whether the emptiest domain is asked for
+     * @param rules the rules for eligible nodes, or null for all nodes
+     * @param minimum whether to track the minimum count over all domains
      */
     DomainCounter acquire(PodMatcher matcher, String topologyKey, NodeGate.@Nullable Rules rules, boolean minimum) {
         DomainKey key = new DomainKey(matcher, topologyKey, rules, minimum);
@@ -290,9 +290,9 @@ final class CounterIndex {
     // ---- nodes
 
     /**
-     * A node changes in labels or taints: its pods leave the domains it was in and enter those it is in now.
+     * Handles a change of a node's labels or taints by moving its pods from its old topology domains to the new ones.
      *
-     * @param now the node as it is from now on, null when it is gone
+     * @param now the updated node, or null if it was deleted
      */
     void change(NodeState node, @Nullable Node now) {
         List<TemplateState> states = statesOn(node);

@@ -4,10 +4,10 @@ import io.myriad.scheduler.device.DeviceNeeds;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * What one attempt to schedule a pod is about.
+ * The state of one scheduling cycle.
  *
- * @param pods the pod's class: what it has in common with its like, and what can therefore be reused
- * @param volumes what its volumes need, which only holds for the pod itself
- * @param devices what its ResourceClaims need, likewise
+ * @param pods the pod's equivalence class, whose results can be reused for other pods
+ * @param volumes the pod's volume requirements, which are specific to this pod
+ * @param devices the requirements of its ResourceClaims, also specific to this pod
  */
 record Cycle(Pod pod, PodClass pods, VolumeNeeds volumes, DeviceNeeds devices) {}

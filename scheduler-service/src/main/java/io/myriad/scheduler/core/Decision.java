@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceNeeds;
 
-/** What came of looking for a pod's node. */
+/** The result of a scheduling cycle. */
 public sealed interface Decision {
     /**
-     * The pod goes to a node.
+     * A node was selected.
      *
-     * @param evaluated how many nodes were looked at
-     * @param feasible how many of them could take the pod
-     * @param devices what the pod's ResourceClaims need, with the devices that were found on the node
+     * @param evaluated the number of evaluated nodes
+     * @param feasible the number of feasible nodes among them
+     * @param devices the requirements of the pod's ResourceClaims, with the devices found on the node
      */
     record Place(String node, int evaluated, int feasible, DeviceNeeds devices) implements Decision {
         Place(String node, int evaluated, int feasible) {
@@ -21,9 +21,9 @@ public sealed interface Decision {
     }
 
     /**
-     * No node can take the pod now.
+     * The pod is unschedulable.
      *
-     * @param idle a ResourceClaim that may get other devices, on other nodes, when it gives up those it has; or null
+     * @param idle an allocated ResourceClaim whose deallocation may make other nodes feasible, or null
      */
     record Refuse(Diagnosis diagnosis, @Nullable DeviceClaim idle) implements Decision {
         Refuse(Diagnosis diagnosis) {
@@ -31,9 +31,9 @@ public sealed interface Decision {
         }
 
         /**
-         * The message of the pod's condition and event.
+         * Returns the message for the pod's condition and event.
          *
-         * @param preemption what came of trying to make room, or empty
+         * @param preemption the result of preemption, or empty
          */
         public String message(String preemption) {
             return diagnosis.message(

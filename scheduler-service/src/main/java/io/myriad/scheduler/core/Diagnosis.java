@@ -8,20 +8,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Why no node can take a pod.
+ * Why a pod is unschedulable.
  *
- * @param nodes how many nodes there are
- * @param reasons how many nodes have which reason; a node may have several
- * @param plugins the parts of the decision that refused, which say what events may help the pod
- * @param general a reason that holds for all nodes and was found without looking at them, or empty
- * @param improvable the nodes where removing pods may help
+ * @param nodes the total number of nodes
+ * @param reasons the number of nodes per reason; a node may have several
+ * @param plugins the plugins that rejected the pod, which determine the cluster events that requeue it
+ * @param general a PreFilter reason that applies to all nodes, or empty
+ * @param improvable the nodes where preemption may help
  */
 public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plugins, String general,
         List<String> improvable) {
     private static final String NO_NODES = "no nodes available to schedule pods";
     /**
-     * Upstream says so instead of looking for victims: its plugin for devices is asked first, and misses the state that it did
-     * not get to prepare.
+     * Upstream's message suffix when it skips preemption: the DynamicResources PostFilter runs first, and does not find
+     * the cycle state that its PreFilter never wrote.
      */
     private static final String NOT_FOUND = " not found";
 
@@ -31,7 +31,7 @@ public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plu
         improvable = List.copyOf(improvable);
     }
 
-    /** Nothing can be placed on no node. */
+    /** Returns the diagnosis for a cluster without nodes. */
     static Diagnosis noNodes() {
         return new Diagnosis(0, Map.of(), Set.of(), NO_NODES, List.of());
     }
@@ -40,18 +40,18 @@ public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plu
         return new Diagnosis(nodes, Map.of(), EnumSet.of(plugin), general, List.of());
     }
 
-    /** Whether no victims are looked for, as no node was. */
+    /** Whether preemption is skipped because the pod was rejected before any node was evaluated. */
     boolean isFinal() {
         return !general.isEmpty() && !plugins.contains(Plugin.DYNAMIC_RESOURCES);
     }
 
-    /** Whether there is no node at all. */
+    /** Whether the cluster has no nodes. */
     public boolean isNoNodes() { return nodes == 0; }
 
     /**
-     * The message of the pod's condition and event.
+     * Returns the message for the pod's condition and event.
      *
-     * @param outcomes what came of trying to help the pod; empty ones are left out
+     * @param outcomes the messages of PostFilter plugins; empty ones are omitted
      */
     public String message(String... outcomes) {
         if (isNoNodes()) {
@@ -71,7 +71,7 @@ public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plu
         return message.toString();
     }
 
-    /** {@code 0/3 nodes are available: 1 this, 2 that.} with the entries in the order of their texts. */
+    /** Formats {@code 0/3 nodes are available: 1 this, 2 that.}, with the entries sorted as strings. */
     static String histogram(int nodes, String general, Map<String, Integer> reasons) {
         StringBuilder message = new StringBuilder("0/").append(nodes).append(" nodes are available:");
         if (!general.isEmpty()) {

@@ -5,14 +5,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many pods lie in each domain of a topology, counted on the nodes of a gate. With {@code minimum} it also knows,
- * at any time and without a search, how many domains the gate's nodes make and how many pods the emptiest of them has:
- * it keeps the number of domains per count, and the smallest count moves along it.
+ * Counts matching pods per topology domain, on the eligible nodes of a {@link NodeGate}. With {@code minimum} it also
+ * tracks the number of eligible domains and their minimum count, without searching: it keeps a histogram of domains by
+ * count and moves the minimum along it.
  *
- * <p>
- * Example: zones a, b, c with 2, 2, 3 pods are two domains of count 2 and one of 3; a pod leaves a: one of 1, one of 2,
- * one of 3, and the minimum follows to 1; it goes to c: one each of 2 and 4 join, and the minimum stays until count 1 is
- * empty.
+ * <p>Example: zones a, b, c with 2, 2, 3 pods are two domains of count 2 and one of count 3. A pod leaves a: there is
+ * one domain each of counts 1, 2 and 3, and the minimum becomes 1. The pod joins c: the counts are 1, 2 and 4, and the
+ * minimum stays until no domain has count 1.
  */
 final class DomainCounter {
     final Topology topology;
@@ -32,23 +31,23 @@ final class DomainCounter {
         this.counts = new int[topology.bound()];
     }
 
-    /** The pods in the node's domain; 0 when it has none. */
+    /** Returns the number of pods in the node's domain, or 0 if the node has no domain. */
     int around(int node) {
         int domain = topology.domainOf(node);
         return domain >= 0 && domain < counts.length ? counts[domain] : 0;
     }
 
-    /** The pods in all domains. */
+    /** Returns the number of pods in all domains. */
     long total() {
         return total;
     }
 
-    /** How many domains the gate's nodes make. */
+    /** Returns the number of eligible domains. */
     int domains() {
         return domains;
     }
 
-    /** The pods in the emptiest domain, 0 when there is none. */
+    /** Returns the minimum pod count over the eligible domains, or 0 if there are none. */
     int min() {
         return domains == 0 ? 0 : min;
     }
@@ -69,7 +68,7 @@ final class DomainCounter {
         }
     }
 
-    /** A node of the gate joins its domain, or leaves it; its pods are added apart. */
+    /** Adds an eligible node to its domain, or removes it. Its pods are counted separately. */
     void join(int node, int sign) {
         int domain = topology.domainOf(node);
         if (!minimum || domain < 0 || gate == null || !gate.isOpen(node)) {

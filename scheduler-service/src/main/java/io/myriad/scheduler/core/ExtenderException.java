@@ -1,6 +1,6 @@
 package io.myriad.scheduler.core;
 
-/** An extender that a decision needs has failed; the message says which one and why. */
+/** Thrown if a non-ignorable extender fails. The message names the extender and the cause. */
 public final class ExtenderException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

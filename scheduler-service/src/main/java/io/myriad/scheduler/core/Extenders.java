@@ -5,22 +5,22 @@ import java.util.Map;
 
 import io.myriad.scheduler.model.Pod;
 
-/** Programs outside that have a say in decisions. Calls take as long as these programs take. */
+/** The scheduler extenders, external services that take part in scheduling. Calls block until they respond. */
 public interface Extenders {
-    /** Nobody has a say. */
+    /** The instance for a configuration without extenders. */
     Extenders NONE = new Extenders() {};
 
     /**
-     * Why a node is refused.
+     * An extender's reason for rejecting a node.
      *
-     * @param lasting whether removing pods from the node cannot help
+     * @param lasting whether it is unresolvable, so that preemption cannot help
      */
     record Refusal(String why, boolean lasting) {}
 
     /**
-     * Who would have to leave a node.
+     * The pods to preempt on a node.
      *
-     * @param violations how many disruption budgets that would break
+     * @param violations the number of PodDisruptionBudget violations that this causes
      */
     record Victims(List<Pod> pods, int violations) {
         public Victims {
@@ -29,25 +29,25 @@ public interface Extenders {
     }
 
     /**
-     * Leaves out the nodes that somebody refuses.
+     * Returns the nodes that pass the filters of all extenders.
      *
-     * @param refusals receives their reasons, by node
-     * @throws ExtenderException when the pod cannot be scheduled now
+     * @param refusals receives the reasons for rejected nodes, by node name
+     * @throws ExtenderException if a non-ignorable extender fails
      */
     default List<String> filter(Pod pod, List<String> nodes, Map<String, Refusal> refusals) {
         return nodes;
     }
 
-    /** What is added to the scores of nodes. */
+    /** Returns the extenders' weighted scores by node name, which are added to the plugins' scores. */
     default Map<String, Long> scores(Pod pod, List<String> nodes) {
         return Map.of();
     }
 
     /**
-     * Says where room may be made for a pod, and by whose leaving.
+     * Lets the extenders narrow down the preemption candidates and their victims.
      *
-     * @param candidates the victims by node
-     * @throws ExtenderException when that cannot be said now
+     * @param candidates the victims by node name
+     * @throws ExtenderException if a non-ignorable extender fails
      */
     default Map<String, Victims> preempt(Pod pod, Map<String, Victims> candidates) {
         return candidates;

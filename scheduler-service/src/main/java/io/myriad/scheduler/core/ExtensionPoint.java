@@ -1,6 +1,6 @@
 package io.myriad.scheduler.core;
 
-/** The parts of an attempt to schedule a pod, under the names that kube-scheduler gives them in metrics. */
+/** The extension points of the scheduling framework that appear in kube-scheduler's metrics. */
 public enum ExtensionPoint {
     PRE_FILTER("PreFilter", "Unschedulable"),
     FILTER("Filter", "Unschedulable"),
@@ -17,12 +17,12 @@ public enum ExtensionPoint {
         this.failure = failure;
     }
 
-    /** The name in metrics. */
+    /** Returns the value of the {@code extension_point} metric label. */
     public String label() {
         return label;
     }
 
-    /** What metrics call a result. */
+    /** Returns the value of the {@code status} metric label. */
     public String status(boolean success) {
         return success ? "Success" : failure;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.scheduler.model.Node;
 
-/** Which nodes have which container images. */
+/** Tracks the container images on nodes, for the ImageLocality score. */
 final class Images {
     private static final class Image {
         final long sizeBytes;
@@ -27,12 +27,12 @@ final class Images {
     private final Map<String, Image> images = new HashMap<>();
     private long epoch;
 
-    /** Changes when a score may change. */
+    /** Returns a counter that changes whenever an image score may change. */
     long epoch() {
         return epoch;
     }
 
-    /** Whether a node has one of these images. */
+    /** Whether any node has one of these images. */
     boolean knowsAny(List<String> names) {
         if (images.isEmpty()) {
             return false;
@@ -85,8 +85,8 @@ final class Images {
     }
 
     /**
-     * The score, 0 to 100, of a node that has some of a pod's images: by their size, scaled down by how few nodes have
-     * them so that pods do not crowd onto one node.
+     * Returns a node's ImageLocality score, 0 to 100: the size of the pod's images that it has, scaled by the fraction
+     * of nodes that have each, so that pods do not crowd onto one node.
      */
     int score(Node node, List<String> wanted, int nodes) {
         long sum = 0;

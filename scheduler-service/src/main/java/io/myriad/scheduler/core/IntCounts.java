@@ -3,8 +3,8 @@ package io.myriad.scheduler.core;
 import java.util.Arrays;
 
 /**
- * Counts by small non-negative numbers (node ids), of which most are zero: an open-addressing table that holds the
- * others. A workload's pods lie on few of many nodes, so a table is a hundredth of an array.
+ * A sparse map from small non-negative integers (node IDs) to counts, as an open-addressing hash table. A workload's
+ * pods run on few of many nodes, so this is about a hundred times smaller than an array.
  */
 final class IntCounts {
     private static final int INITIAL_SLOTS = 8;
@@ -14,7 +14,6 @@ final class IntCounts {
     private int[] counts = new int[INITIAL_SLOTS];
     private int size;
 
-    /** Receives the entries. */
     interface Visitor {
         void entry(int key, int count);
     }
@@ -73,7 +72,7 @@ final class IntCounts {
         size = 0;
     }
 
-    /** Closes the gap, so that no probe for a later entry stops early. */
+    /** Removes an entry and shifts later ones back, so that their probe sequences stay intact. */
     private void remove(int slot) {
         int mask = keys.length - 1;
         int gap = slot;

@@ -1,23 +1,24 @@
 package io.myriad.scheduler.core;
 
-/** The named limits of the search. */
+/** The limits of the node search. */
 final class Limits {
-    /** Below this number of nodes all are looked at. */
+    /** The minimum number of feasible nodes to find. In smaller clusters all nodes are evaluated. */
     static final int MIN_FEASIBLE_NODES = 100;
-    /** The smallest part of the nodes, in percent, that has to be feasible before the search stops. */
+    /** The lower bound of the adaptive {@code percentageOfNodesToScore}. */
     static final int MIN_FEASIBLE_PERCENT = 5;
-    /** A sampled candidate list is made anew after this time, so that all nodes get their turn. */
+    /** A sampled candidate list expires after this time, so that all nodes are considered eventually. */
     static final long SAMPLE_LIFETIME_MILLIS = 500;
-    /** Pod classes that keep counters and candidates; the one unused for longest goes first. */
+    /** Maximum number of cached pod classes; the least recently used is evicted first. */
     static final int CLASSES_MAX = 4096;
-    /** Candidates that all classes keep together, about 32 bytes each. */
+    /** Maximum number of cached candidates across all classes, at about 32 bytes each. */
     static final int CANDIDATES_MAX = 4_000_000;
 
     private Limits() {}
 
     /**
-     * After how many feasible nodes the search stops: all of a small cluster, half of a medium one, and a falling part
-     * of a large one down to {@value #MIN_FEASIBLE_PERCENT} %, unless the profile says so.
+     * Returns the number of feasible nodes at which the search stops. Unless the profile sets a percentage, that is all
+     * nodes of a small cluster, half of a medium one, and a share of a large one that falls to
+     * {@value #MIN_FEASIBLE_PERCENT} %.
      */
     static int feasibleNodesToFind(int nodes, Profile profile) {
         if (nodes < MIN_FEASIBLE_NODES) {

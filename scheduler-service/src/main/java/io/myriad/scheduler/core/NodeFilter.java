@@ -11,14 +11,14 @@ import io.myriad.scheduler.model.Resources;
 import io.myriad.scheduler.model.Toleration;
 
 /**
- * Whether a node can take a pod of a class. Three groups, in the order of the default profile: what depends on the node
- * alone, what depends on the pods on it, and what depends on the pods of its domains. The second is remembered by node
- * version, the first by structure epoch, the third is read from counters each time.
+ * The filter plugins, in three groups that follow the default profile's order: those that depend on the node alone, on
+ * the pods on the node, and on the pods in its topology domains. Results of the first are cached by structure epoch and
+ * of the second by node version; the third reads counters each time.
  */
 final class NodeFilter {
     private NodeFilter() {}
 
-    /** The first filter that refuses, or null. */
+    /** Returns the rejection of the first failing filter, or null if the node is feasible. */
     static @Nullable Rejection reject(Cycle cycle, NodeState node, VolumeState volumes) {
         Rejection rejection = rejectNode(cycle.pods(), node);
         if (rejection == null) {
@@ -36,7 +36,7 @@ final class NodeFilter {
         return rejection != null || hasFeatures(cycle.pods(), node) ? rejection : Rejection.FEATURES;
     }
 
-    /** Whether the node can take such pods at all, when there is room. */
+    /** Whether the node passes the filters that do not depend on other pods. */
     static boolean admits(PodClass pods, NodeState node) {
         return rejectNode(pods, node) == null && hasFeatures(pods, node);
     }
@@ -45,7 +45,7 @@ final class NodeFilter {
         return pods.features.isEmpty() || node.node != null && node.node.features().containsAll(pods.features);
     }
 
-    /** By what the node is. */
+    /** Filters on the node's own properties: unschedulable, taints and node affinity. */
     static @Nullable Rejection rejectNode(PodClass pods, NodeState state) {
         Node node = state.node;
         if (node == null || node.unschedulable() && !pods.toleratesUnschedulable) {
@@ -60,7 +60,7 @@ final class NodeFilter {
         return pods.nodes.matches(node.name(), node.labels()) ? null : Rejection.AFFINITY;
     }
 
-    /** By what runs on it. */
+    /** Filters on the pods that run on the node: host ports, resources and disk conflicts. */
     static @Nullable Rejection rejectLoad(PodClass pods, NodeState node) {
         if (!pods.hostPorts.isEmpty() && node.conflicts(pods.hostPorts)) {
             return Rejection.PORTS;
@@ -98,7 +98,7 @@ final class NodeFilter {
         return asked > 0 && asked > allocatable - used;
     }
 
-    /** What the node has too little of, each in upstream's words. */
+    /** Returns upstream's message for each insufficient resource of the node. */
     static List<String> missing(PodClass pods, NodeState node, ResourceNumbers names) {
         List<String> missing = new ArrayList<>(2);
         Resources asked = pods.template.requests().resources();
@@ -124,7 +124,7 @@ final class NodeFilter {
         return missing;
     }
 
-    /** Whether the pod asks for more of something than the whole node has, so that no eviction can help. */
+    /** Whether a request exceeds the node's allocatable amount, so that preemption cannot help. */
     static boolean exceeds(PodClass pods, NodeState node) {
         Resources asked = pods.template.requests().resources();
         if (asked.milliCpu() > node.allocatableMilliCpu || asked.memoryBytes() > node.allocatableMemoryBytes
@@ -140,7 +140,7 @@ final class NodeFilter {
         return false;
     }
 
-    /** By the devices that it can use. */
+    /** Filters on the devices that are available to the node. */
     static @Nullable Rejection rejectDevices(DeviceNeeds devices, NodeState node) {
         DeviceNeeds.Obstacle obstacle = devices == DeviceNeeds.NONE || node.node == null
                 ? null
@@ -154,7 +154,7 @@ final class NodeFilter {
         };
     }
 
-    /** By the pods in its domains. */
+    /** Filters on the pods in the node's topology domains: topology spread and inter-pod affinity. */
     static @Nullable Rejection rejectDomains(PodClass pods, NodeState node) {
         for (int i = 0; i < pods.hardSpread.size(); i++) {
             PodClass.Spread spread = pods.hardSpread.get(i);
@@ -182,7 +182,10 @@ final class NodeFilter {
         return null;
     }
 
-    /** The first pods of a group that wants to be together may go anywhere: there is nobody to be near to yet. */
+    /**
+     * Whether the required pod affinity is satisfied. If no pod matches yet, a pod that matches its own terms may go to
+     * any domain.
+     */
     private static boolean nearRequired(PodClass pods, NodeState node) {
         boolean near = true;
         long anywhere = 0;

@@ -10,15 +10,16 @@ import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Toleration;
 
 /**
- * The nodes whose pods a spread constraint counts, as a bit per node: those with all of its pod's topology labels, where
- * asked admitted by the pod's node requirement and by its tolerations. Constraints with equal rules share one.
+ * The eligible nodes of a topology spread constraint, as a bit set: nodes with all the pod's topology keys that,
+ * depending on the node inclusion policies, also match its node affinity and tolerations. Constraints with equal rules
+ * share an instance.
  */
 final class NodeGate {
     /**
-     * The rules.
+     * The rules for eligible nodes.
      *
-     * @param keys labels a node must have
-     * @param tolerations what a node's taints are held against, or null when taints do not matter
+     * @param keys the labels that a node must have
+     * @param tolerations the pod's tolerations, or null if taints are ignored
      */
     record Rules(List<String> keys, NodeRequirement requirement,
             @Nullable List<Toleration> tolerations) {}
@@ -35,7 +36,7 @@ final class NodeGate {
         return open.get(node);
     }
 
-    /** A node is as given now. */
+    /** Updates the eligibility of a node. */
     void set(int id, Node node) {
         open.set(id, admits(node));
     }
@@ -54,7 +55,7 @@ final class NodeGate {
                 && (rules.tolerations() == null || Toleration.admitted(rules.tolerations(), node.taints()));
     }
 
-    /** Whether somebody still needs the gate after the number of its users changes by {@code delta}. */
+    /** Adjusts the reference count, and returns whether the instance is still in use. */
     boolean used(int delta) {
         users += delta;
         return users > 0;

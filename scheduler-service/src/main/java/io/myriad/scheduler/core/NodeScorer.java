@@ -7,15 +7,18 @@ import io.myriad.scheduler.model.PreferredNodeTerm;
 import io.myriad.scheduler.model.Requests;
 
 /**
- * How good a feasible node is, with the formulas of kube-scheduler and the weights of the profile. Some scores stand for
- * themselves; others are only known relative to the other candidates and are brought to 0..100 over all of them.
+ * The score plugins, with kube-scheduler's formulas and the profile's weights. Some scores are absolute; others are
+ * normalized to 0..100 over all feasible nodes.
  */
 final class NodeScorer {
     static final long MAX_SCORE = 100;
 
     private NodeScorer() {}
 
-    /** The scores that need no other candidate: free resources, balance of resources, images. */
+    /**
+     * Returns the weighted sum of the scores that need no normalization: NodeResourcesFit,
+     * NodeResourcesBalancedAllocation and ImageLocality.
+     */
     static int own(PodClass pods, NodeState node, ClusterState cluster) {
         Profile profile = pods.profile;
         int score = profile.weights().fit() * (pods.scoresFree
@@ -32,7 +35,7 @@ final class NodeScorer {
         return score;
     }
 
-    /** The part of CPU and memory that stays free, on average. */
+    /** Returns the LeastAllocated score: the average percentage of CPU and memory that stays free. */
     private static int leastAllocated(PodClass pods, NodeState node) {
         Requests requests = pods.template.requests();
         long sum = 0;
@@ -52,7 +55,10 @@ final class NodeScorer {
         return used > capacity ? 0 : (capacity - used) * MAX_SCORE / capacity;
     }
 
-    /** How much nearer to equal use of CPU and memory the pod brings the node: 75 for no change. */
+    /**
+     * Returns the BalancedAllocation score: how much the pod improves the balance of CPU and memory usage, with 75 for
+     * no change.
+     */
     private static int balanced(PodClass pods, NodeState node) {
         long milliCpu = pods.template.requests().resources().milliCpu();
         long memoryBytes = pods.template.requests().resources().memoryBytes();
@@ -66,7 +72,7 @@ final class NodeScorer {
 
     private static long balance(NodeState node, long milliCpu, long memoryBytes) {
         if (node.allocatableMilliCpu == 0 || node.allocatableMemoryBytes == 0) {
-            return MAX_SCORE; // one resource alone is in balance with itself
+            return MAX_SCORE; // a single resource is always balanced
         }
         double cpu = Math.min((double) milliCpu / node.allocatableMilliCpu, 1);
         double memory = Math.min((double) memoryBytes / node.allocatableMemoryBytes, 1);
@@ -74,7 +80,7 @@ final class NodeScorer {
         return (long) ((1 - deviation) * MAX_SCORE);
     }
 
-    /** The sum of the weights of the pod's preferred node terms that the node matches. */
+    /** Returns the total weight of the pod's preferred node affinity terms that the node matches. */
     static int preference(PodClass pods, Node node) {
         List<PreferredNodeTerm> terms = pods.preferredNodes;
         int sum = 0;
@@ -86,7 +92,9 @@ final class NodeScorer {
         return sum;
     }
 
-    /** The pull of pods in the node's domains, in both directions: the pod's own wishes and those of placed pods. */
+    /**
+     * Returns the raw InterPodAffinity score: the pod's preferred terms, plus the terms of existing pods that match it.
+     */
     static long pull(PodClass pods, int node) {
         long sum = 0;
         for (int i = 0; i < pods.pulls.size(); i++) {
@@ -102,7 +110,10 @@ final class NodeScorer {
         return sum;
     }
 
-    /** The four relative scores of one node brought to 0..100 and weighted. */
+    /**
+     * Normalizes a node's TaintToleration, NodeAffinity, PodTopologySpread and InterPodAffinity scores, and returns
+     * their weighted sum.
+     */
     static long relative(Profile.Weights weights, Ranges ranges, int discouraged, int preference, long crowd,
             long pull) {
         long taint = ranges.mostDiscouraged == 0
@@ -117,7 +128,10 @@ final class NodeScorer {
                 + weights.podAffinity() * podAffinity;
     }
 
-    /** The emptier a node's domains are of the pod's siblings the better; see {@link SoftSpread} for the crowd. */
+    /**
+     * Normalizes the PodTopologySpread score: fewer matching pods score higher. See {@link SoftSpread} for the raw
+     * score.
+     */
     private static long spread(Ranges ranges, long crowd) {
         if (!ranges.spreads || crowd == SoftSpread.IGNORED) {
             return 0;
@@ -127,7 +141,7 @@ final class NodeScorer {
                 : MAX_SCORE * (ranges.mostCrowded + ranges.leastCrowded - crowd) / ranges.mostCrowded;
     }
 
-    /** The extremes of the relative scores over all candidates of a decision. */
+    /** The minimum and maximum raw scores over the feasible nodes, for normalization. */
     static final class Ranges {
         int mostDiscouraged;
         int mostPreferred;

@@ -13,8 +13,8 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.Resources;
 
 /**
- * A node and what runs on it. The amounts that every decision reads lie side by side in one object, so that a candidate
- * costs one or two cache lines. A pod may be seen before its node: the state then exists without a {@link #node}.
+ * A node and its pods, like upstream's NodeInfo. The amounts that every scheduling cycle reads are adjacent fields, so
+ * a candidate costs one or two cache lines. A pod may be observed before its node, in which case {@link #node} is null.
  */
 final class NodeState {
     private static final long[] NO_AMOUNTS = new long[0];
@@ -23,7 +23,7 @@ final class NodeState {
     final String name;
     @Nullable
     Node node;
-    /** Grows with every change that can alter this node's feasibility or score. */
+    /** Incremented on every change that can affect this node's feasibility or score. */
     long version;
     long allocatableMilliCpu;
     long allocatableMemoryBytes;
@@ -38,7 +38,7 @@ final class NodeState {
     private long[] usedScalars = NO_AMOUNTS;
     final List<Pod> pods = new ArrayList<>(0);
     private @Nullable List<HostPort> ports;
-    /** Pods for which room is being made here, and which therefore count for others of no higher priority. */
+    /** The pods nominated for this node. They count against pods of equal or lower priority. */
     List<Pod> nominated = List.of();
 
     NodeState(int id, String name) {
@@ -69,7 +69,7 @@ final class NodeState {
         return number < usedScalars.length ? usedScalars[number] : 0;
     }
 
-    /** How much the node has of a resource. */
+    /** Returns the node's allocatable amount of a resource. */
     long allocatable(String name, ResourceNumbers numbers) {
         return switch (name) {
             case "cpu" -> allocatableMilliCpu;
@@ -79,7 +79,7 @@ final class NodeState {
         };
     }
 
-    /** How much of a resource its pods have requested. */
+    /** Returns the total requests of the node's pods for a resource. */
     long used(String name, ResourceNumbers numbers) {
         return switch (name) {
             case "cpu" -> usedMilliCpu;
@@ -89,7 +89,7 @@ final class NodeState {
         };
     }
 
-    /** The same for scores, in which containers without requests count for something. */
+    /** Returns the non-zero requests used for scoring, in which containers without requests count with a default. */
     long scored(String name, ResourceNumbers numbers) {
         return switch (name) {
             case "cpu" -> scoredMilliCpu;
@@ -108,7 +108,7 @@ final class NodeState {
         }
     }
 
-    /** The pod with this uid; it must be here. */
+    /** Returns the pod with this UID, which must be on the node. */
     Pod find(String uid) {
         for (int i = pods.size() - 1; i >= 0; i--) {
             if (pods.get(i).uid().equals(uid)) {
@@ -118,7 +118,7 @@ final class NodeState {
         throw new IllegalStateException("pod " + uid + " is not on node " + name);
     }
 
-    /** Puts what is known of a pod now in place of what was; nothing that is counted may differ. */
+    /** Replaces a pod with a newer version, which must not differ in any counted property. */
     void replace(Pod before, Pod now) {
         pods.set(slot(before), now);
     }
@@ -129,7 +129,7 @@ final class NodeState {
         use(template, -1);
         List<HostPort> taken = ports;
         if (taken != null) {
-            pod.template().hostPorts().forEach(taken::remove); // one entry each, others may have equal ones
+            pod.template().hostPorts().forEach(taken::remove); // remove one entry per port; other pods may have equal ones
             ports = taken.isEmpty() ? null : taken;
         }
     }
@@ -157,7 +157,7 @@ final class NodeState {
         }
     }
 
-    /** Whether a port that a pod wants is taken. */
+    /** Whether any of the given host ports conflicts with one in use. */
     boolean conflicts(List<HostPort> wanted) {
         List<HostPort> taken = ports;
         if (taken != null) {
@@ -172,7 +172,7 @@ final class NodeState {
         return false;
     }
 
-    /** Whether a pod has mounted one of the disks, and does not share it. */
+    /** Whether any of the given disks conflicts with one that a pod on the node mounts. */
     boolean usesOneOf(List<DiskUse> disks) {
         for (Pod pod : pods) {
             for (DiskUse used : pod.template().disks()) {

@@ -21,15 +21,15 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 
 /**
- * Selects a node for a pod: one with the best score among the feasible nodes.
+ * The scheduling algorithm: selects a node with the highest score among the feasible nodes.
  *
- * <p><b>Equivalence classes.</b> Pods with the same template share a list of candidates, of which only nodes that have
- * changed are evaluated again. Topology constraints are read from counters.
+ * <p><b>Equivalence classes.</b> Pods with the same template share a candidate list, in which only changed nodes are
+ * evaluated again. Topology constraints are read from counters.
  *
- * <p><b>Sampling.</b> In large clusters the search ends when enough feasible nodes are found ({@link
- * Limits#feasibleNodesToFind}), and the next one continues from there. Among the best nodes one is chosen at random.
- * Samples are renewed after half a second or as many placements as they have nodes. Without sampling, the result
- * equals that of an exhaustive search.
+ * <p><b>Sampling.</b> In large clusters the search ends when enough feasible nodes are found
+ * ({@link Limits#feasibleNodesToFind}), and the next one continues from there. Ties are broken at random. A sample is
+ * renewed after half a second, or after as many placements as it has nodes. Without sampling, the result equals that of
+ * an exhaustive search.
  */
 public final class Placer {
     private static final String TERMS_CONFLICT = "pod affinity terms conflict";
@@ -52,7 +52,7 @@ public final class Placer {
     private long preparationNanos;
     private long scoringNanos;
 
-    /** For the default profile. */
+    /** Creates an instance for the default profile. */
     public Placer(ClusterState cluster, RandomGenerator random) {
         this(cluster, Profile.standard("default-scheduler"), Extenders.NONE, random);
     }
@@ -65,11 +65,11 @@ public final class Placer {
     }
 
     /**
-     * Looks for a node. The cluster is left as it is; the caller adds the pod to the node it accepts.
+     * Selects a node for a pod. Does not modify the cluster state; the caller assumes the pod on the node.
      *
-     * @param pod a pod without a node
-     * @param nowMillis any steady clock
-     * @throws ExtenderException when an extender that is needed fails
+     * @param pod an unscheduled pod
+     * @param nowMillis the current time on a monotonic clock
+     * @throws ExtenderException if a non-ignorable extender fails
      */
     public Decision decide(Pod pod, long nowMillis) {
         preparationNanos = 0;
@@ -105,17 +105,17 @@ public final class Placer {
                 : searchAlone(cycle, nowMillis);
     }
 
-    /** How long the last decision took until it looked at nodes. */
+    /** Returns the duration of the last cycle's PreFilter phase. */
     public long preparationNanos() {
         return preparationNanos;
     }
 
-    /** How long the last decision compared nodes. */
+    /** Returns the duration of the last cycle's Score phase. */
     public long scoringNanos() {
         return scoringNanos;
     }
 
-    /** Begins an attempt: brings the pod's class up to date and looks at its volumes. */
+    /** Starts a scheduling cycle: refreshes the pod's class, and resolves its volumes and resource claims. */
     Cycle cycle(Pod pod) {
         PodClass pods = classOf(pod.template());
         pods.refresh();
@@ -139,11 +139,11 @@ public final class Placer {
 
     private int nodesToFind() {
         return extenders == Extenders.NONE && profile.weights().areNone()
-                ? 1 // any will do
+                ? 1 // any feasible node suffices
                 : Limits.feasibleNodesToFind(cluster.nodes(), profile);
     }
 
-    /** Chooses one of the feasible nodes, after extenders have had their say, or says why there is none. */
+    /** Applies the extenders' filters and selects the best feasible node, or diagnoses why there is none. */
     private Decision conclude(Cycle cycle, Candidates candidates, int found, int evaluated) {
         Map<String, Extenders.Refusal> refusals = Map.of();
         int left = found;
@@ -173,7 +173,10 @@ public final class Placer {
         return left;
     }
 
-    /** For a pod whose volumes do not lie everywhere, or that needs devices: what is found out about nodes only holds for this pod. */
+    /**
+     * Searches without cached candidates, for a pod with node-specific volumes or with devices, whose results apply to
+     * no other pod.
+     */
     private Decision searchAlone(Cycle cycle, long nowMillis) {
         PodClass pods = cycle.pods();
         drop(pods);
@@ -198,7 +201,7 @@ public final class Placer {
         return fresh;
     }
 
-    /** Collects the known candidates that can take the pod now. */
+    /** Collects the cached candidates that are feasible now. */
     private int refresh(Cycle cycle, Candidates candidates, int wanted) {
         reach(candidates.size);
         int found = 0;
@@ -212,7 +215,7 @@ public final class Placer {
         return found;
     }
 
-    /** Looks at more nodes until enough can take the pod or none is left. */
+    /** Evaluates further nodes until enough are feasible or none is left. */
     private int extend(Cycle cycle, Candidates candidates, int alreadyFound, int wanted) {
         int[] order = cluster.order();
         int found = alreadyFound;
@@ -228,7 +231,7 @@ public final class Placer {
         return found;
     }
 
-    /** Adds a node to the candidates unless it never will do, and to the feasible ones if it does now. */
+    /** Adds a node to the candidates unless it can never be feasible, and to the feasible nodes if it is now. */
     private int consider(Cycle cycle, Candidates candidates, NodeState node, int found) {
         if (!NodeFilter.admits(cycle.pods(), node) || cluster.volumes().reject(cycle.volumes(), node) != null) {
             return found;
@@ -248,7 +251,7 @@ public final class Placer {
         return found + 1;
     }
 
-    /** A pod whose requirement names its nodes, as a DaemonSet's does: no search, nothing kept. */
+    /** Evaluates only the nodes that the pod's affinity names, as for a DaemonSet pod. Nothing is cached. */
     private Decision choose(Cycle cycle, Set<String> named, long nowMillis) {
         Candidates candidates = new Candidates(0, cluster, nowMillis);
         int found = 0;
@@ -281,19 +284,19 @@ public final class Placer {
 
     // ---- filters
 
-    /** What is left to ask of a node that has room: its domains, its devices, and the pods that room is being made for. */
+    /** Runs the uncached filters on a candidate: topology, devices and nominated pods. */
     private boolean accepts(Cycle cycle, NodeState node) {
         return NodeFilter.rejectDomains(cycle.pods(), node) == null
                 && NodeFilter.rejectDevices(cycle.devices(), node) == null
                 && (node.nominated.isEmpty() || rejectWithNominated(cycle, node) == null);
     }
 
-    /** Whether a node can take the pod, by all filters. */
+    /** Whether a node passes all filters. */
     boolean takes(Cycle cycle, NodeState node) {
         return node.node != null && reject(cycle, node) == null;
     }
 
-    /** The first filter that refuses, the nominated pods counted in first and then left out; or null. */
+    /** Runs all filters, first with and then without the nominated pods. Returns the first rejection, or null. */
     @Nullable
     Rejection reject(Cycle cycle, NodeState node) {
         Rejection rejection = node.nominated.isEmpty() ? null : rejectWithNominated(cycle, node);
@@ -301,8 +304,8 @@ public final class Placer {
     }
 
     /**
-     * The filters' answer with the nominated pods of no lower priority on the node. They are put there and taken off
-     * again, so that every counter sees them.
+     * Runs the filters with the node's nominated pods of equal or higher priority. These are added to the cluster state
+     * temporarily, so that every counter includes them.
      */
     private @Nullable Rejection rejectWithNominated(Cycle cycle, NodeState node) {
         Pod pod = cycle.pod();
@@ -362,7 +365,7 @@ public final class Placer {
         return feasible[oneOfTheBest(found)];
     }
 
-    /** Nodes where requests get their first alternatives are better. */
+    /** Adds the DynamicResources score, which favors nodes that satisfy earlier {@code firstAvailable} subrequests. */
     private void addDeviceScores(DeviceNeeds devices, int found) {
         long[] preferences = new long[found];
         long most = 0;
@@ -376,7 +379,7 @@ public final class Placer {
         }
     }
 
-    /** There is no choice, and therefore no score. */
+    /** Selects the only feasible node without scoring it. */
     private NodeState only(NodeState node) {
         feasible[0] = node;
         scores[0] = 0;
@@ -398,7 +401,7 @@ public final class Placer {
         return best;
     }
 
-    /** The nodes that the last placed pod could have gone to, with their scores. */
+    /** Returns the feasible nodes of the last scheduled pod, with their scores. */
     Map<String, Long> ranking() {
         Map<String, Long> ranking = new HashMap<>();
         for (int i = 0; i < ranked; i++) {
@@ -407,7 +410,7 @@ public final class Placer {
         return ranking;
     }
 
-    // ---- refusals
+    // ---- diagnosis
 
     private Diagnosis diagnose(Cycle cycle, Map<String, Extenders.Refusal> refusals) {
         PodClass pods = cycle.pods();
@@ -425,7 +428,7 @@ public final class Placer {
         for (NodeState node : looked) {
             Rejection rejection = reject(cycle, node);
             if (rejection == null) {
-                Extenders.Refusal refusal = refusals.get(node.name); // nothing else would have left no node
+                Extenders.Refusal refusal = refusals.get(node.name); // only an extender can have rejected this node
                 plugins.add(Plugin.EXTENDER);
                 if (refusal != null) {
                     reasons.merge(refusal.why(), 1, Integer::sum);
@@ -448,12 +451,12 @@ public final class Placer {
         return new Diagnosis(cluster.nodes(), reasons, plugins, "", improvable);
     }
 
-    /** The node where room was made for the pod: it has been looked at even if the pod's requirement names others. */
+    /** Returns the pod's nominated node, which is evaluated even if the pod's affinity names other nodes. */
     private static Stream<String> nominated(Pod pod) {
         return pod.pending() == null ? Stream.of() : Stream.of(pod.pending().nominatedNode());
     }
 
-    /** The reasons behind a refusal, as messages give them. */
+    /** Returns the status messages for a rejection. */
     List<String> words(Cycle cycle, NodeState node, Rejection rejection) {
         return switch (rejection) {
             case RESOURCES -> NodeFilter.missing(cycle.pods(), node, cluster.resources);
@@ -485,7 +488,7 @@ public final class Placer {
         return known;
     }
 
-    /** How many classes are kept, and with how many candidates. */
+    /** Returns the number of cached pod classes. */
     public int classes() {
         return classes.size();
     }

@@ -1,6 +1,6 @@
 package io.myriad.scheduler.core;
 
-/** The parts of the decision, under the names that kube-scheduler gives them in messages and metrics. */
+/** The filter plugins, with the names that kube-scheduler uses in messages and metrics. */
 public enum Plugin {
     NODE_UNSCHEDULABLE("NodeUnschedulable"),
     TAINT_TOLERATION("TaintToleration"),
@@ -15,7 +15,7 @@ public enum Plugin {
     INTER_POD_AFFINITY("InterPodAffinity"),
     DYNAMIC_RESOURCES("DynamicResources"),
     NODE_DECLARED_FEATURES("NodeDeclaredFeatures"),
-    /** Stands for all extenders. */
+    /** Represents all extenders. */
     EXTENDER("Extender");
 
     private final String label;
@@ -24,7 +24,7 @@ public enum Plugin {
         this.label = label;
     }
 
-    /** The name in messages and metrics. */
+    /** Returns the name used in messages and metrics. */
     public String label() {
         return label;
     }

@@ -25,31 +25,31 @@ import io.myriad.scheduler.model.Toleration;
 import io.myriad.scheduler.model.WeightedAffinityTerm;
 
 /**
- * A template that pods are being placed for: its rules tied to the counters that answer them, and the list of candidate
- * nodes that its next pod reuses.
+ * An equivalence class of pods with the same template: its constraints, linked to the counters that evaluate them, and
+ * the candidate nodes that its next pod reuses.
  */
 final class PodClass {
     /**
-     * A hard spread constraint.
+     * A topology spread constraint with DoNotSchedule.
      *
-     * @param self 1 when the pod counts itself
+     * @param self 1 if the pod matches its own selector, otherwise 0
      */
     record Spread(DomainCounter pods, int maxSkew, int minDomains, int self) {}
 
     /**
-     * A soft spread constraint.
+     * A topology spread constraint with ScheduleAnyway.
      *
-     * @param topology null for the host name, where each node is its own domain
-     * @param onNode counts the pods of a node, null when nothing is selected
-     * @param inDomain counts those of a domain, null for the host name and when nothing is selected
+     * @param perNode whether the topology key is the hostname, so that each node is its own domain
+     * @param onNode counts the matching pods per node if {@code perNode}, otherwise null
+     * @param inDomain counts the matching pods per domain unless {@code perNode}, otherwise null
      */
     record Lean(String key, Topology topology, boolean perNode, @Nullable PodCounter onNode,
             @Nullable DomainCounter inDomain, int maxSkew) {}
 
     /**
-     * A preference of the pod itself.
+     * A preferred pod affinity or anti-affinity term of the incoming pod.
      *
-     * @param weight negative to stay away
+     * @param weight the term's weight, negative for anti-affinity
      */
     record Pull(DomainCounter pods, int weight) {}
 
@@ -61,7 +61,10 @@ final class PodClass {
 
     final PodTemplate template;
     final Profile profile;
-    /** What filters look at. A filter that the profile leaves out finds nothing to refuse. */
+    /**
+     * This and the following fields are the filters' inputs. For a disabled filter they hold values that reject no
+     * node.
+     */
     final List<Toleration> tolerations;
     final NodeRequirement nodes;
     final List<HostPort> hostPorts;
@@ -71,30 +74,30 @@ final class PodClass {
     final int[] scalarNumbers;
     final long[] scalarAmounts;
     final List<PreferredNodeTerm> preferredNodes;
-    /** Whether only free CPU and memory are scored, which takes no look at other resources. */
+    /** Whether the fast path for the default LeastAllocated score on CPU and memory applies. */
     final boolean scoresFree;
-    /** Whether only CPU and memory are to be balanced. */
+    /** Whether the fast path for balancing only CPU and memory applies. */
     final boolean balancesTwo;
     final TemplateState state;
     final boolean toleratesUnschedulable;
-    /** Whether the pod asks for nothing, so that only the number of pods can be too high. */
+    /** Whether the pod has no resource requests, so that only a node's pod limit applies. */
     final boolean asksNothing;
-    /** Whether the defaults of the cluster stand in for the pod's own constraints; they need no label of a node. */
+    /** Whether the pod has no topology spread constraints, so that the default ones apply. */
     final boolean spreadByDefault;
-    /** Whether nodes without the labels of soft constraints get no score for them. */
+    /** Whether nodes must have all topology keys of the soft constraints to get a spread score. */
     final boolean spreadNeedsLabels;
     List<Spread> hardSpread = List.of();
     List<Lean> softSpread = List.of();
     List<DomainCounter> required = List.of();
     List<DomainCounter> forbidden = List.of();
     List<Pull> pulls = List.of();
-    /** Terms of placed pods that keep this class away. */
+    /** The required anti-affinity terms of existing pods that match this class. */
     List<TermCounter> kept = List.of();
-    /** Preferences of placed pods that draw or push this class. */
+    /** The preferred affinity and anti-affinity terms of existing pods that match this class. */
     List<TermCounter> drawn = List.of();
-    /** Requirements of placed pods that draw this class. */
+    /** The required affinity terms of existing pods that match this class; they add to the score. */
     List<TermCounter> wanted = List.of();
-    /** Whether the pod is one of those it wants to be near to. */
+    /** Whether the pod matches its own required affinity terms. */
     boolean matchesOwnAffinity;
     @Nullable
     Candidates candidates;
@@ -136,7 +139,7 @@ final class PodClass {
         acquire();
     }
 
-    /** Brings what depends on other objects up to date; called before every decision. */
+    /** Refreshes the state that depends on other objects. Called before every scheduling cycle. */
     void refresh() {
         if (termEpoch != cluster.counters.termEpoch()) {
             boolean mutual = !template.affinities().preferred().isEmpty() || !template.affinities().avoided().isEmpty();
@@ -161,7 +164,7 @@ final class PodClass {
         }
     }
 
-    /** Gives up all counters. The class is not used any more, or acquires them anew. */
+    /** Releases all counters when the class is evicted. */
     void close() {
         release();
         state.users--;
@@ -183,7 +186,7 @@ final class PodClass {
         }
         Set<String> named = namedNodes();
         if (named != null && named.size() <= 1) {
-            return; // nothing to choose, and a counter for each node of a DaemonSet would cost a look at all nodes
+            return; // no scoring needed; counters for each DaemonSet pod would cost a scan of all nodes
         }
         softSpread = profile.weights().spread() > 0 ? lean(constraints) : List.of();
         if (profile.weights().podAffinity() == 0) {
@@ -247,7 +250,7 @@ final class PodClass {
         return leans;
     }
 
-    /** An empty selector counts no pod at all, although it matches each. */
+    /** Returns the selector used for counting. An empty selector matches every pod but counts none. */
     private static LabelSelector counted(SpreadConstraint constraint) {
         return constraint.selector().isEverything() ? LabelSelector.nothing() : constraint.selector();
     }
@@ -281,14 +284,14 @@ final class PodClass {
         return counter;
     }
 
-    /** Whether an extended resource that the node itself does not have comes from a DeviceClass. */
+    /** Whether an extended resource that the node does not advertise is provided by a DeviceClass. */
     boolean isFromDevices(int resource, NodeState node) {
         return node.allocatableScalar(resource) == 0 && !template.extended().isEmpty()
                 && profile.filters(Plugin.DYNAMIC_RESOURCES)
                 && cluster.devices().hasClassOf(cluster.resources.name(resource));
     }
 
-    /** The only nodes that can take the pod, or null when they are not named. */
+    /** Returns the nodes to which the pod's affinity restricts it by name, or null if it does not. */
     @Nullable
     Set<String> namedNodes() {
         return nodes.names();

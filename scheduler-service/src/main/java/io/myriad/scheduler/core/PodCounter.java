@@ -3,7 +3,7 @@ package io.myriad.scheduler.core;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How many pods that a matcher means lie on each node, and, where asked for, in each domain. */
+/** Counts the pods that match a {@link PodMatcher}, per node and optionally per topology domain. */
 final class PodCounter {
     final PodMatcher matcher;
     private final IntCounts byNode = new IntCounts();
@@ -23,7 +23,7 @@ final class PodCounter {
         shift(node, delta);
     }
 
-    /** Changes the counts by domain alone. */
+    /** Updates only the per-domain counts. */
     void shift(int node, int delta) {
         if (delta != 0) {
             for (int i = 0; i < domains.size(); i++) {
@@ -57,7 +57,7 @@ final class PodCounter {
         return domains;
     }
 
-    /** Whether somebody still needs the counter after the number of its users changes by {@code delta}. */
+    /** Adjusts the reference count, and returns whether the counter is still in use. */
     boolean used(int delta) {
         users += delta;
         return users > 0;

@@ -10,10 +10,10 @@ import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.PodTemplate;
 
 /**
- * Which pods a counter counts: those that all terms mean.
+ * Selects the pods that a counter counts: those that match all terms.
  *
- * @param terms at least one; their topology keys do not matter
- * @param skipsTerminating whether pods that are being deleted do not count
+ * @param terms at least one term; topology keys are ignored
+ * @param skipsTerminating whether terminating pods are excluded
  */
 record PodMatcher(List<AffinityTerm> terms, boolean skipsTerminating) {
     PodMatcher {
@@ -26,7 +26,7 @@ record PodMatcher(List<AffinityTerm> terms, boolean skipsTerminating) {
                 : new AffinityTerm(term.namespaces(), term.namespaceSelector(), term.selector(), "");
     }
 
-    /** The pods that spread constraints count: of one namespace, not ending. */
+    /** Returns the matcher for a topology spread constraint: non-terminating pods in one namespace. */
     static PodMatcher spread(String namespace, LabelSelector selector) {
         return new PodMatcher(List.of(new AffinityTerm(Set.of(namespace), LabelSelector.nothing(), selector, "")),
                 true);
@@ -48,7 +48,7 @@ record PodMatcher(List<AffinityTerm> terms, boolean skipsTerminating) {
         return terms.stream().anyMatch(AffinityTerm::selectsNamespaces);
     }
 
-    /** The one namespace whose pods can match, or empty when there may be several. */
+    /** Returns the only namespace whose pods can match, or empty if there may be several. */
     String onlyNamespace() {
         AffinityTerm first = terms.getFirst();
         return first.namespaceSelector().isNothing() && first.namespaces().size() == 1

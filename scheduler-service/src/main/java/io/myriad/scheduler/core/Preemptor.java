@@ -16,12 +16,12 @@ import io.myriad.scheduler.model.DisruptionBudget;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * Preemption: finds a node where a pod fits after pods with a lower priority are evicted.
+ * Preemption: finds a node where a pod fits after lower-priority pods are evicted.
  *
- * <p>On each candidate node all pods with a lower priority are removed. If the pod fits, they are added back one by
- * one, the most important and those protected by a PodDisruptionBudget first, as long as it still fits. The others are
- * the victims, as upstream chooses them. The simulation runs on the real cluster state, which is restored afterwards,
- * so that all filters take part.
+ * <p>On each candidate node all lower-priority pods are removed. If the pod then fits, they are reprieved one by one as
+ * long as it still fits, starting with those protected by a PodDisruptionBudget and the most important. The rest are
+ * the victims, as upstream selects them. The dry run modifies the real cluster state and restores it afterwards, so
+ * that all filters apply.
  */
 public final class Preemptor {
     private static final String NO_VICTIMS = "No preemption victims found for incoming pod";
@@ -31,12 +31,12 @@ public final class Preemptor {
             .thenComparingLong(Preemptor::startOrLast);
 
     /**
-     * What came of it.
+     * The result of preemption.
      *
-     * @param node where room can be made; empty when nowhere; null when none was looked for, so that a place made
-     *            earlier stays
-     * @param victims the pods that must go, those that are going already included
-     * @param message for the pod's condition
+     * @param node the node to nominate; empty if there is none; null if preemption was not attempted, which keeps an
+     *         existing nomination
+     * @param victims the pods to preempt, including those already terminating
+     * @param message the message for the pod's condition
      */
     public record Outcome(@Nullable String node, List<Pod> victims, String message) {
         public Outcome {
@@ -56,7 +56,7 @@ public final class Preemptor {
     private final Extenders extenders;
     private final RandomGenerator random;
 
-    /** For the default profile. */
+    /** Creates an instance for the default profile. */
     public Preemptor(ClusterState cluster, Placer placer, RandomGenerator random) {
         this(cluster, placer, Profile.standard("default-scheduler"), Extenders.NONE, random);
     }
@@ -71,11 +71,11 @@ public final class Preemptor {
     }
 
     /**
-     * Looks for room.
+     * Selects a node and victims for an unschedulable pod.
      *
-     * @param pod a pod that was just refused
-     * @param diagnosis why
-     * @param budgets all disruption budgets
+     * @param pod the pod that just failed scheduling
+     * @param diagnosis why it failed
+     * @param budgets all PodDisruptionBudgets
      */
     public Outcome find(Pod pod, Diagnosis diagnosis, Collection<DisruptionBudget> budgets) {
         Pod.Pending pending = pod.pending();
@@ -195,7 +195,9 @@ public final class Preemptor {
         return victims.isEmpty() ? null : new Candidate(node, victims, violations);
     }
 
-    /** Puts back whom the pod leaves room for; returns how many did not get back. */
+    /**
+     * Adds back the removed pods with which the preemptor still fits. Returns the number of those that remain victims.
+     */
     private int reprieve(Cycle cycle, NodeState node, List<Pod> displaced, List<Pod> victims) {
         int staying = 0;
         for (Pod other : displaced) {
@@ -212,7 +214,10 @@ public final class Preemptor {
         return displaced.size() - staying;
     }
 
-    /** Divides the pods by whether their going would exceed a budget, charging the budgets in order of importance. */
+    /**
+     * Partitions pods by whether evicting them would violate a PodDisruptionBudget. Budgets are charged in order of pod
+     * importance.
+     */
     private static void sort(List<Pod> pods, Collection<DisruptionBudget> budgets, List<Pod> violating,
             List<Pod> harmless) {
         Map<DisruptionBudget, Integer> left = new IdentityHashMap<>();
@@ -229,7 +234,10 @@ public final class Preemptor {
         }
     }
 
-    /** Fewest broken budgets, least important victims, fewest of them, and the most important ones youngest. */
+    /**
+     * Prefers the fewest budget violations, then the lowest victim priorities, the fewest victims, and the latest start
+     * time.
+     */
     static final Comparator<Candidate> BETTER = Comparator.<Candidate>comparingInt(Candidate::violations)
             .thenComparingInt(candidate -> candidate.victims.getFirst().priority())
             .thenComparingLong(candidate -> candidate.victims.stream()
@@ -237,14 +245,14 @@ public final class Preemptor {
             .thenComparingInt(candidate -> candidate.victims.size())
             .thenComparing(Preemptor::earliestStart, Comparator.reverseOrder());
 
-    /** When the first of the most important victims started. */
+    /** Returns the earliest start time among the highest-priority victims. */
     private static long earliestStart(Candidate candidate) {
         int highest = candidate.victims.getFirst().priority();
         return candidate.victims.stream().filter(pod -> pod.priority() == highest)
                 .mapToLong(Preemptor::startOrLast).min().orElse(Long.MAX_VALUE);
     }
 
-    /** A pod that has not started yet counts as the youngest. */
+    /** Returns a pod's start time. A pod that has not started counts as the most recent. */
     private static long startOrLast(Pod pod) {
         return pod.startMillis() == 0 ? Long.MAX_VALUE : pod.startMillis();
     }

@@ -14,54 +14,54 @@ import io.myriad.scheduler.model.PreferredNodeTerm;
 import io.myriad.scheduler.model.SpreadConstraint;
 
 /**
- * How the pods that name a scheduler are placed: what {@code KubeSchedulerConfiguration} calls a profile.
+ * A scheduling profile from {@code KubeSchedulerConfiguration}.
  *
- * @param schedulerName what these pods name
- * @param filters the plugins that may refuse a node
- * @param weights what the scores of plugins count
- * @param nodesToScorePercent when to stop looking for feasible nodes; 0 to derive it from the size of the cluster
- * @param fit which resources must fit, and how free ones are scored
- * @param balanced the resources whose use is to be balanced
- * @param nodes nodes that all pods may run on, beside what they say themselves
- * @param preferredNodes nodes that all pods prefer, beside what they say themselves
- * @param spread constraints, with any selector, of pods that have none; null for upstream's
- * @param affinity how pods that want to be near others count
- * @param preemption where victims are looked for, or null for nowhere
- * @param volumes how volumes are waited for and scored
- * @param devices how devices are looked for and waited for
+ * @param schedulerName the {@code spec.schedulerName} of the pods that it schedules
+ * @param filters the enabled filter plugins
+ * @param weights the weights of the score plugins
+ * @param nodesToScorePercent {@code percentageOfNodesToScore}; 0 to adapt it to the cluster's size
+ * @param fit the arguments of NodeResourcesFit
+ * @param balanced the resources of NodeResourcesBalancedAllocation
+ * @param nodes the required part of NodeAffinity's {@code addedAffinity}
+ * @param preferredNodes the preferred part of NodeAffinity's {@code addedAffinity}
+ * @param spread the default topology spread constraints, whose selectors are ignored; null for the system defaults
+ * @param affinity the arguments of InterPodAffinity
+ * @param preemption the arguments of DefaultPreemption, or null if it is disabled
+ * @param volumes the arguments of VolumeBinding
+ * @param devices the arguments of DynamicResources
  */
 public record Profile(String schedulerName, Set<Plugin> filters, Weights weights, int nodesToScorePercent, Fit fit,
         List<String> balanced, NodeRequirement nodes, List<PreferredNodeTerm> preferredNodes,
         @Nullable List<SpreadConstraint> spread, Affinity affinity, @Nullable Preemption preemption, Volumes volumes,
         Devices devices) {
 
-    /** What scores of 0 to 100 are multiplied with; 0 leaves a plugin out. */
+    /** The multipliers for the plugins' scores of 0 to 100. A weight of 0 disables a plugin's score. */
     public record Weights(int taints, int nodeAffinity, int fit, int volumes, int spread, int podAffinity, int balance,
             int images, int devices) {
-        /** Upstream's. */
+        /** Upstream's default weights. */
         public static final Weights STANDARD = new Weights(3, 2, 1, 1, 2, 2, 1, 1, 2);
 
-        /** Whether all nodes are equally good. */
+        /** Whether no score plugin is enabled. */
         boolean areNone() {
             return taints + nodeAffinity + fit + volumes + spread + podAffinity + balance + images + devices == 0;
         }
     }
 
     /**
-     * How requests are held against what nodes have.
+     * The arguments of NodeResourcesFit.
      *
-     * @param ignored extended resources that need not fit
-     * @param ignoredGroups the same, by what is before the slash
-     * @param strategy how the use of a node is scored
-     * @param weights what each resource counts for the score
-     * @param shape the score of each utilization, for {@link Strategy#RATIO}
+     * @param ignored the extended resources that the filter ignores
+     * @param ignoredGroups the ignored resource groups, matched against the part of a name before the slash
+     * @param strategy the scoring strategy
+     * @param weights the weight of each resource in the score
+     * @param shape maps utilization to score, for {@link Strategy#RATIO}
      */
     public record Fit(Set<String> ignored, Set<String> ignoredGroups, Strategy strategy, List<ResourceWeight> weights,
             Shape shape) {
-        /** The resources that count unless others are named. */
+        /** The default scored resources. */
         public static final List<ResourceWeight> CPU_AND_MEMORY = List.of(new ResourceWeight("cpu", 1),
                 new ResourceWeight("memory", 1));
-        /** Upstream's: nodes with much free CPU and memory are better. */
+        /** Upstream's default: LeastAllocated on CPU and memory. */
         public static final Fit STANDARD = new Fit(Set.of(), Set.of(), Strategy.LEAST, CPU_AND_MEMORY,
                 Shape.LEAST_USED);
 
@@ -71,51 +71,55 @@ public record Profile(String schedulerName, Set<Plugin> filters, Weights weights
         }
     }
 
-    /** What a resource counts for the score. */
+    /** The weight of a resource in the score. */
     public record ResourceWeight(String name, long weight) {}
 
-    /** Which use of a node's resources is better. */
+    /** The scoring strategy: LeastAllocated, MostAllocated or RequestedToCapacityRatio. */
     public enum Strategy {
         LEAST, MOST, RATIO
     }
 
     /**
-     * What pods that are there already, and want others near to them, count.
+     * The arguments of InterPodAffinity, which score the terms of existing pods.
      *
-     * @param requiredWeight for terms that these pods required
-     * @param onlyMutual whether only pods with preferences of their own are drawn
+     * @param requiredWeight {@code hardPodAffinityWeight}
+     * @param onlyMutual {@code ignorePreferredTermsOfExistingPods}: whether they count only for pods with preferred
+     *         terms of their own
      */
     public record Affinity(int requiredWeight, boolean onlyMutual) {}
 
-    /** On how many nodes victims are looked for before one is chosen: so many, and this part of those that may help. */
+    /**
+     * The arguments of DefaultPreemption: the minimum number of candidate nodes, absolute and as a percentage of the
+     * nodes where preemption may help.
+     */
     public record Preemption(int minNodes, int minPercent) {}
 
     /**
-     * Volumes that are made when a node is chosen.
+     * The arguments of VolumeBinding.
      *
-     * @param waitMillis how long a pod waits for them
-     * @param shape the score of each utilization of the storage
+     * @param waitMillis the timeout for binding a pod's volumes
+     * @param shape maps storage utilization to score
      */
     public record Volumes(long waitMillis, Shape shape) {}
 
     /**
-     * ResourceClaims.
+     * The arguments of DynamicResources.
      *
-     * @param searchMillis how long the search for devices may take for a node; 0 for any time
-     * @param readyMillis how long a pod waits until its devices are ready
+     * @param searchMillis the timeout for allocating devices on one node, or 0 for none
+     * @param readyMillis the timeout for a pod's devices to meet their binding conditions
      */
     public record Devices(long searchMillis, long readyMillis) {
-        /** Upstream's. */
+        /** Upstream's defaults. */
         public static final Devices STANDARD = new Devices(10_000, 600_000);
     }
 
-    /** The resources whose use is balanced unless others are named. */
+    /** The default resources of NodeResourcesBalancedAllocation. */
     public static final List<String> CPU_AND_MEMORY = List.of("cpu", "memory");
     private static final int MIN_CANDIDATES = 100;
     private static final int MIN_CANDIDATES_PERCENT = 10;
     private static final long VOLUME_WAIT_MILLIS = 600_000;
 
-    /** Upstream's default. */
+    /** Returns upstream's default profile. */
     public static Profile standard(String schedulerName) {
         return new Profile(schedulerName, EnumSet.range(Plugin.NODE_UNSCHEDULABLE, Plugin.NODE_DECLARED_FEATURES),
                 Weights.STANDARD, 0, Fit.STANDARD,
@@ -128,7 +132,7 @@ public record Profile(String schedulerName, Set<Plugin> filters, Weights weights
         return filters.contains(plugin);
     }
 
-    /** What a pod's ResourceClaims ask of its node, if the profile looks at them. */
+    /** Returns the requirements of a pod's ResourceClaims, or none if DynamicResources is disabled. */
     DeviceNeeds devices(DeviceState state, Pod pod) {
         return filters(Plugin.DYNAMIC_RESOURCES)
                 ? state.needs(pod, devices.searchMillis, devices.readyMillis)

@@ -1,8 +1,8 @@
 package io.myriad.scheduler.core;
 
 /**
- * Why a node cannot take a pod: the first filter that refuses, in the order of kube-scheduler's default profile, with
- * its words.
+ * Why a node is not feasible for a pod, with kube-scheduler's message. The constants follow the filter order of the
+ * default profile.
  */
 enum Rejection {
     UNSCHEDULABLE(Plugin.NODE_UNSCHEDULABLE, true, "node(s) were unschedulable"),
@@ -10,12 +10,12 @@ enum Rejection {
     AFFINITY(Plugin.NODE_AFFINITY, true, "node(s) didn't match Pod's node affinity/selector"),
     ENFORCED_AFFINITY(Plugin.NODE_AFFINITY, true, "node(s) didn't match scheduler-enforced node affinity"),
     PORTS(Plugin.NODE_PORTS, false, "node(s) didn't have free ports for the requested pod ports"),
-    /** Its words name the resources, see {@link NodeFilter#missing}. */
+    /** The messages name the resources; see {@link NodeFilter#missing}. */
     RESOURCES(Plugin.NODE_RESOURCES_FIT, false, ""),
     DISK_CONFLICT(Plugin.VOLUME_RESTRICTIONS, false, "node(s) had no available disk"),
     CLAIM_IN_USE(Plugin.VOLUME_RESTRICTIONS, false, "node(s) unavailable due to PersistentVolumeClaim with "
             + "ReadWriteOncePod access mode already in-use by another pod"),
-    /** Its words name the driver, see {@link VolumeState#missingDriver}. */
+    /** The message names the driver; see {@link VolumeState#missingDriver}. */
     DRIVER_MISSING(Plugin.NODE_VOLUME_LIMITS, false, ""),
     TOO_MANY_VOLUMES(Plugin.NODE_VOLUME_LIMITS, false, "node(s) exceed max volume count"),
     VOLUME_AFFINITY(Plugin.VOLUME_BINDING, true, "node(s) didn't match PersistentVolume's node affinity"),
@@ -38,7 +38,7 @@ enum Rejection {
     FEATURES(Plugin.NODE_DECLARED_FEATURES, true, "node(s) didn't match Pod's required features");
 
     final Plugin plugin;
-    /** Whether removing pods from the node cannot help. */
+    /** Whether the status is UnschedulableAndUnresolvable: preemption cannot help. */
     final boolean lasting;
     final String words;
 

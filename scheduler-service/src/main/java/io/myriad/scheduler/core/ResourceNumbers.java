@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Small numbers for the names of resources other than CPU, memory and ephemeral storage. A cluster has a handful. */
+/**
+ * Assigns dense indexes to scalar resources, that is, all but CPU, memory and ephemeral storage. A cluster has only a
+ * few.
+ */
 final class ResourceNumbers {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<String> names = new ArrayList<>();

@@ -4,11 +4,14 @@ import java.util.List;
 
 import io.myriad.scheduler.model.Requests;
 
-/** The scores of a node by its resources, for profiles that look at others than CPU and memory or want nodes full. */
+/**
+ * The general resource scores, for profiles with resources other than CPU and memory or a strategy other than
+ * LeastAllocated.
+ */
 final class ResourceScorer {
     private ResourceScorer() {}
 
-    /** By how much of the node is used with the pod on it. */
+    /** Returns the NodeResourcesFit score, from the node's utilization including the pod. */
     static int fit(PodClass pods, NodeState node, ResourceNumbers numbers) {
         Profile.Fit fit = pods.profile.fit();
         long sum = 0;
@@ -37,7 +40,10 @@ final class ResourceScorer {
         return (int) (fit.strategy() == Profile.Strategy.RATIO ? Math.round((double) sum / weights) : sum / weights);
     }
 
-    /** By how much nearer to equal use of its resources the pod brings the node: 75 for no change. */
+    /**
+     * Returns the BalancedAllocation score: how much the pod improves the balance of resource usage, with 75 for no
+     * change.
+     */
     static int balance(PodClass pods, NodeState node, ResourceNumbers numbers) {
         List<String> names = pods.profile.balanced();
         Requests requests = pods.template.requests();
@@ -88,7 +94,7 @@ final class ResourceScorer {
         };
     }
 
-    /** Whether the resource only counts for pods that ask for it. */
+    /** Whether this is a scalar resource, which is scored only for pods that request it. */
     private static boolean isScalar(String name) {
         return !name.equals("cpu") && !name.equals("memory") && !name.equals("ephemeral-storage");
     }

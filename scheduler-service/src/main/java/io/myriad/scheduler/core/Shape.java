@@ -3,22 +3,22 @@ package io.myriad.scheduler.core;
 import java.util.List;
 
 /**
- * A function of points that are joined by straight lines: the score of a utilization.
+ * A piecewise linear function from utilization to score.
  *
- * @param points in the order of their utilization
+ * @param points the points, sorted by utilization
  */
 public record Shape(List<Point> points) {
-    /** @param utilization percent */
+    /** @param utilization the utilization in percent */
     public record Point(int utilization, long score) {}
 
-    /** The less is used the better. */
+    /** Favors low utilization. */
     public static final Shape LEAST_USED = new Shape(List.of(new Point(0, 100), new Point(100, 0)));
 
     public Shape {
         points = List.copyOf(points);
     }
 
-    /** The score when so much of a capacity is requested. */
+    /** Returns the score for a requested amount and a capacity. */
     long score(long requested, long capacity) {
         long utilization = capacity == 0 || requested > capacity ? 100 : requested * 100 / capacity;
         Point before = points.getFirst();

@@ -3,12 +3,12 @@ package io.myriad.scheduler.core;
 import java.util.List;
 
 /**
- * How crowded a node's domains are with siblings of the pod, for one decision: the sum over the soft spread constraints
- * of the pods in the domain, weighted by the logarithm of the number of domains among the candidates so that a few large
- * domains (zones) do not drown many small ones (hosts).
+ * The raw PodTopologySpread score for one scheduling cycle: the number of matching pods in a node's domain, summed over
+ * the soft constraints. Each constraint is weighted by the logarithm of its number of domains among the feasible nodes,
+ * so that a few large domains (zones) do not outweigh many small ones (hosts).
  */
 final class SoftSpread {
-    /** The crowd of a node that lacks a label which the pod's own constraints name: it scores 0 and sets no range. */
+    /** The raw score of a node that lacks a required topology key. It scores 0 and is excluded from normalization. */
     static final long IGNORED = -1;
 
     private final List<PodClass.Lean> leans;
@@ -18,7 +18,7 @@ final class SoftSpread {
     private int round;
     private int[] marks = new int[0];
 
-    /** @param pods a class with soft constraints */
+    /** @param pods a pod class with soft constraints */
     SoftSpread(PodClass pods) {
         this.leans = pods.softSpread;
         this.needsAllLabels = pods.spreadNeedsLabels;
@@ -26,7 +26,7 @@ final class SoftSpread {
         this.seen = new int[leans.size()];
     }
 
-    /** Counts the domains among the candidates; called once before {@link #crowd}. */
+    /** Counts the domains among the feasible nodes. Called once before {@link #crowd}. */
     void prepare(NodeState[] feasible, int count) {
         for (int i = 0; i < leans.size(); i++) {
             seen[i] = 0;
@@ -39,7 +39,7 @@ final class SoftSpread {
             for (int j = 0; j < count; j++) {
                 int node = feasible[j].id;
                 if (!ignored(node)) {
-                    int domain = lean.topology().domainOf(node) + 1; // no label is a domain like the others here
+                    int domain = lean.topology().domainOf(node) + 1; // nodes without the label form one more domain
                     if (lean.perNode()) {
                         seen[i]++;
                     } else if (marks[domain] != round) {
@@ -63,7 +63,7 @@ final class SoftSpread {
         return false;
     }
 
-    /** The crowd around a node, or {@link #IGNORED}. */
+    /** Returns a node's raw score, or {@link #IGNORED}. */
     long crowd(int node) {
         if (ignored(node)) {
             return IGNORED;

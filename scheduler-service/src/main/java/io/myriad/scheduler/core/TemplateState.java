@@ -6,23 +6,23 @@ import java.util.List;
 import io.myriad.scheduler.model.PodTemplate;
 
 /**
- * The pods of one template: how many lie on which node, and every counter that counts them. Adding a pod then takes no
- * matching of selectors, which was done when the template was first seen.
+ * The pods of one template: their number per node, and every counter that counts them. Selectors are matched once, when
+ * the template is first seen, so adding a pod needs no matching.
  */
 final class TemplateState {
     final PodTemplate template;
     final int[] scalarNumbers;
     final long[] scalarAmounts;
-    /** Pods that stay, by node. */
+    /** The number of non-terminating pods per node. */
     final IntCounts staying = new IntCounts();
-    /** Pods that are being deleted, by node. */
+    /** The number of terminating pods per node. */
     final IntCounts terminating = new IntCounts();
     /** The counters that count these pods. */
     final List<PodCounter> countedBy = new ArrayList<>(2);
-    /** The counters of terms that these pods bring with them, as many as the template has terms. */
+    /** The counters of this template's own affinity terms, one per term. */
     final List<TermCounter.Share> holds = new ArrayList<>(0);
     int pods;
-    /** How many {@link PodClass}es need this state even without pods. */
+    /** The number of {@link PodClass}es that reference this state, which retain it even without pods. */
     int users;
 
     TemplateState(PodTemplate template, ResourceNumbers numbers) {
@@ -52,7 +52,10 @@ final class TemplateState {
         }
     }
 
-    /** Takes a node's pods out of the counts by domain, or puts them back: around a change of the node's labels. */
+    /**
+     * Subtracts a node's pods from the per-domain counts or adds them back, before and after a change of the node's
+     * labels.
+     */
     void shift(int node, int sign) {
         int stay = staying.get(node);
         int end = terminating.get(node);

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import io.myriad.scheduler.model.AffinityTerm;
 
 /**
- * The pods that bring a certain affinity term with them, added up by the domain they lie in: how much a pod that the
- * term means is pulled to, or kept from, each domain.
+ * Sums the existing pods that have a given affinity term, per topology domain. The sum is how strongly a pod that
+ * matches the term is attracted to, or excluded from, each domain.
  */
 final class TermCounter {
     /**
-     * A template's part in a counter.
+     * A template's contribution to a counter.
      *
-     * @param weight what each of its pods adds
+     * @param weight the amount that each of its pods adds
      */
     record Share(TermCounter counter, int weight) {}
 
@@ -26,7 +26,7 @@ final class TermCounter {
         this.topology = topology;
     }
 
-    /** The sum in the node's domain; 0 when it has none. */
+    /** Returns the sum for the node's domain, or 0 if the node has no domain. */
     long around(int node) {
         int domain = topology.domainOf(node);
         return domain >= 0 && domain < sums.length ? sums[domain] : 0;
@@ -42,7 +42,7 @@ final class TermCounter {
         }
     }
 
-    /** Whether a template still holds the term after their number changes by {@code delta}. */
+    /** Adjusts the number of templates with this term, and returns whether any remain. */
     boolean held(int delta) {
         templates += delta;
         return templates > 0;

@@ -7,12 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The domains that one node label divides the nodes into: each value gets a small number, and each node the number of
- * its value, so that looking up a node's domain and a domain's count is two array reads. Numbers of values that no node
- * has any more are given out again.
+ * The topology domains of one topology key. Each label value gets a dense domain ID, and each node the ID of its value,
+ * so reading the count of a node's domain takes two array reads. IDs of unused values are recycled.
  */
 final class Topology {
-    /** The domain of a node without the label. */
+    /** The domain ID of a node without the label. */
     static final int NO_DOMAIN = -1;
 
     final String key;
@@ -31,12 +30,12 @@ final class Topology {
         return node < domainOf.length ? domainOf[node] : NO_DOMAIN;
     }
 
-    /** One more than the largest number of a domain so far. */
+    /** Returns the exclusive upper bound of the domain IDs. */
     int bound() {
         return used;
     }
 
-    /** A node has this value of the label now, or null for none. */
+    /** Sets a node's label value, or null if it lacks the label. */
     void set(int node, @Nullable String value) {
         if (node >= domainOf.length) {
             int old = domainOf.length;
@@ -57,7 +56,7 @@ final class Topology {
     private int allocate(String value) {
         int domain = 0;
         if (used == domains.size()) {
-            domain = used++; // all numbers are taken
+            domain = used++; // no ID to recycle
         } else {
             while (nodes[domain] > 0) {
                 domain++;
@@ -71,7 +70,7 @@ final class Topology {
         return domain;
     }
 
-    /** Whether somebody besides the caller needs the topology after the caller's use changes by {@code delta}. */
+    /** Adjusts the reference count, and returns whether the topology is still in use. */
     boolean used(int delta) {
         users += delta;
         return users > 0;

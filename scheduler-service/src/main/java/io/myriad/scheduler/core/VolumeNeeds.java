@@ -17,27 +17,27 @@ import io.myriad.scheduler.model.Volume;
 import io.myriad.scheduler.model.VolumeHandle;
 
 /**
- * What the volumes of a pod ask of its node.
+ * The node requirements of a pod's volumes.
  *
- * @param refusal why the pod cannot go anywhere yet, or empty
- * @param bound the volumes that its claims have; null for one that is gone
- * @param unbound the claims that get a volume when a node is chosen, the smallest first
- * @param exclusive the claims, with their namespace, that only one pod may use
- * @param attached the volumes that a CSI driver attaches to the node
+ * @param refusal why the pod is unschedulable on every node, or empty
+ * @param bound the volumes of its bound claims; null for a volume that does not exist
+ * @param unbound its claims with delayed binding, smallest first
+ * @param exclusive its ReadWriteOncePod claims, as {@code namespace/name}
+ * @param attached its CSI volumes that count toward a node's attach limits
  */
 public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unbound> unbound, List<String> exclusive,
         Set<VolumeHandle> attached) {
-    /** Those of a pod without claims. */
+    /** The requirements of a pod without claims. */
     static final VolumeNeeds NONE = new VolumeNeeds("", List.of(), List.of(), List.of(), Set.of());
 
     /**
-     * A claim without a volume.
+     * An unbound claim.
      *
-     * @param free the volumes that it can have, the best first
-     * @param provisions whether one can be made for it
-     * @param topologies for which nodes
-     * @param capacities how much can be made where; null when that is not tracked
-     * @param madeFor the node for which one is being made already, or empty
+     * @param free the matching available volumes, best first
+     * @param provisions whether a volume can be provisioned dynamically
+     * @param topologies the allowed topologies for provisioning
+     * @param capacities the CSIStorageCapacity objects of its class; null if capacity is not tracked
+     * @param madeFor the selected node for which provisioning has already started, or empty
      */
     record Unbound(VolumeWish wish, List<Volume> free, boolean provisions, NodeRequirement topologies,
             @Nullable List<StorageCapacity> capacities, String madeFor) {
@@ -69,10 +69,10 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     }
 
     /**
-     * Where the volumes for a node come from.
+     * The volume bindings for one node.
      *
-     * @param given the volumes that claims get, by what they wish
-     * @param made the names of the claims for which one is made
+     * @param given the static bindings: the existing volume for each claim
+     * @param made the names of the claims to provision dynamically
      */
     public record Supply(Map<VolumeWish, Volume> given, List<String> made) {}
 
@@ -80,7 +80,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return new VolumeNeeds(why, List.of(), List.of(), List.of(), Set.of());
     }
 
-    /** Whether every node will do, and each as well as the others. */
+    /** Whether the volumes neither exclude nor favor any node. */
     boolean isAnywhere() {
         return exclusive.isEmpty() && attached.isEmpty()
                 && bound.stream().allMatch(
@@ -89,7 +89,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
                         && claim.capacities == null && claim.free.isEmpty() && claim.madeFor.isEmpty());
     }
 
-    /** Why the volumes cannot be had on the node: at most a reason for those that are there and one for the others. */
+    /** Returns the VolumeBinding rejections for a node: at most one for bound claims and one for unbound claims. */
     List<Rejection> rejectBinding(Node node) {
         List<Rejection> rejections = new ArrayList<>(0);
         for (Volume volume : bound) {
@@ -105,7 +105,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return rejections;
     }
 
-    /** What a profile without some of the plugins for volumes looks at. */
+    /** Returns the requirements without those of the volume plugins that the profile disables. */
     VolumeNeeds without(Profile profile) {
         boolean binds = profile.filters(Plugin.VOLUME_BINDING);
         boolean zones = profile.filters(Plugin.VOLUME_ZONE);
@@ -140,7 +140,10 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return null;
     }
 
-    /** Finds out which claims get a volume that is there. False when another node was chosen for one. */
+    /**
+     * Divides the unbound claims into static bindings and dynamic provisions. Returns false if a claim has another
+     * selected node.
+     */
     private boolean divide(Node node, Map<VolumeWish, Volume> given, List<Unbound> made) {
         Set<String> taken = new HashSet<>();
         for (Unbound claim : unbound) {
@@ -158,7 +161,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return true;
     }
 
-    /** Whether the zones in which the volumes are say that the node cannot reach them. */
+    /** Whether the zone labels of a bound volume conflict with the node's. */
     boolean isOutOfZone(Node node) {
         for (Volume volume : bound) {
             if (volume != null && !volume.zones().stream().allMatch(zone -> zone.admits(node))) {
@@ -168,7 +171,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return false;
     }
 
-    /** Where the missing volumes come from when the pod goes to this node; null when they cannot be had there. */
+    /** Returns the bindings of the unbound claims on this node, or null if they cannot be satisfied there. */
     public @Nullable Supply supply(Node node) {
         if (rejectUnbound(node) != null) {
             return null;
@@ -180,8 +183,8 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     }
 
     /**
-     * How good the node's storage is for the claims: 0 to 100, by how much of it they would use. Counted are the volumes that are there, and without any,
-     * the capacity for new ones.
+     * Returns the VolumeBinding score, 0 to 100, from storage utilization: that of the static bindings or, without any,
+     * of the capacity for provisioning.
      */
     long score(Node node, Shape shape) {
         if (unbound.isEmpty()) {
@@ -190,7 +193,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         Map<VolumeWish, Volume> given = new HashMap<>();
         List<Unbound> made = new ArrayList<>();
         divide(node, given, made);
-        Map<String, long[]> use = new HashMap<>(); // by class: requested and there
+        Map<String, long[]> use = new HashMap<>(); // requested and available bytes by storage class
         given.forEach((wish, volume) -> {
             long[] sums = use.computeIfAbsent(volume.offer().className(), any -> new long[2]);
             sums[0] += wish.size().value();
@@ -211,7 +214,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         return use.isEmpty() ? 0 : Math.round((double) sum / use.size());
     }
 
-    /** The names of the claims without a volume. */
+    /** Returns the names of the unbound claims. */
     public List<String> missing() {
         return unbound.stream().map(claim -> claim.wish.name()).toList();
     }

@@ -22,16 +22,16 @@ import io.myriad.scheduler.model.Volume;
 import io.myriad.scheduler.model.VolumeClaim;
 import io.myriad.scheduler.model.VolumeHandle;
 
-/** The claims, volumes and StorageClasses of the cluster, as upstream's plugins for volumes look at them. */
+/** The cluster's claims, volumes, StorageClasses and CSI objects, as the volume plugins use them. */
 public final class VolumeState {
     private static final Set<Plugin> PLUGINS = Set.of(Plugin.VOLUME_RESTRICTIONS, Plugin.NODE_VOLUME_LIMITS,
             Plugin.VOLUME_BINDING, Plugin.VOLUME_ZONE);
 
     private final Map<String, VolumeClaim> claims = new HashMap<>();
     private final Map<String, Volume> volumes = new HashMap<>();
-    /** Volumes that nobody has, or that are only reserved, by class. */
+    /** The unbound volumes, including pre-bound ones, by storage class and name. */
     private final Map<String, Map<String, Volume>> free = new HashMap<>();
-    /** Volumes that were given to a claim and are not yet seen to be its own, with the pod for which that was done. */
+    /** The assumed bindings that have not been observed yet: maps a volume name to the pod's UID. */
     private final Map<String, String> given = new HashMap<>();
     private final Map<String, StorageClass> classes = new HashMap<>();
     private final Map<String, CsiDriver> drivers = new HashMap<>();
@@ -39,15 +39,15 @@ public final class VolumeState {
     private final Map<String, StorageCapacity> capacities = new HashMap<>();
     private final Map<String, Attachment> attachments = new HashMap<>();
     private final Map<String, Map<String, Attachment>> attachedTo = new HashMap<>();
-    /** How many pods with a node use each claim. */
+    /** The number of scheduled pods that use each claim. */
     private final Map<String, Integer> users = new HashMap<>();
 
-    /** Sets a claim, or removes it. */
+    /** Adds or updates a claim, or removes it if null. */
     public void setClaim(String namespace, String name, @Nullable VolumeClaim claim) {
         set(claims, namespace + "/" + name, claim);
     }
 
-    /** Sets a volume, or removes it. */
+    /** Adds or updates a volume, or removes it if null. */
     public void setVolume(String name, @Nullable Volume volume) {
         Volume before = volumes.get(name);
         if (before != null) {
@@ -63,17 +63,17 @@ public final class VolumeState {
         }
     }
 
-    /** The volume goes to a claim of this pod. */
+    /** Assumes that the volume is bound to a claim of this pod. */
     public void give(String volume, Pod pod) {
         given.put(volume, pod.uid());
     }
 
-    /** Nothing came of what was given to the pod's claims. */
+    /** Reverts the assumed volume bindings of the pod with this UID. */
     public void takeBack(String pod) {
         given.values().removeIf(pod::equals);
     }
 
-    /** Sets a StorageClass, or removes it. */
+    /** Adds or updates a StorageClass, or removes it if null. */
     public void setClass(String name, @Nullable StorageClass storageClass) {
         set(classes, name, storageClass);
     }
@@ -86,24 +86,24 @@ public final class VolumeState {
         }
     }
 
-    // ---- what CSI drivers report
+    // ---- CSI objects
 
-    /** Sets a CSI driver, or removes it. */
+    /** Adds or updates a CSIDriver, or removes it if null. */
     public void setDriver(String name, @Nullable CsiDriver driver) {
         set(drivers, name, driver);
     }
 
-    /** Sets which drivers a node has; null for none. */
+    /** Adds or updates a node's CSINode, or removes it if null. */
     public void setDriversOf(String node, @Nullable CsiNode driversOfNode) {
         set(driversByNode, node, driversOfNode);
     }
 
-    /** Sets a report on free storage, or removes it. */
+    /** Adds or updates a CSIStorageCapacity, or removes it if null. */
     public void setCapacity(String namespace, String name, @Nullable StorageCapacity capacity) {
         set(capacities, namespace + "/" + name, capacity);
     }
 
-    /** Sets an attachment of a volume to a node, or removes it. */
+    /** Adds or updates a VolumeAttachment, or removes it if null. */
     public void setAttachment(String name, @Nullable Attachment attachment) {
         Attachment before = attachments.get(name);
         if (before != null) {
@@ -115,9 +115,9 @@ public final class VolumeState {
         }
     }
 
-    // ---- what pods ask
+    // ---- pod requirements
 
-    /** A pod that uses claims comes to a node (1), or leaves it (-1). */
+    /** Counts a pod's claims as used (1) or no longer used (-1). */
     void use(Pod pod, int delta) {
         for (ClaimUse use : pod.template().claims()) {
             if (!use.ephemeral()) {
@@ -127,13 +127,13 @@ public final class VolumeState {
         }
     }
 
-    /** What the pod's volumes ask of its node, as far as the profile has plugins that look at them. */
+    /** Returns the node requirements of a pod's volumes for the plugins that the profile enables. */
     VolumeNeeds needs(Pod pod, Profile profile) {
         VolumeNeeds needs = needs(pod);
         return needs == VolumeNeeds.NONE || profile.filters().containsAll(PLUGINS) ? needs : needs.without(profile);
     }
 
-    /** What the pod's volumes ask of its node. */
+    /** Returns the node requirements of a pod's volumes. */
     public VolumeNeeds needs(Pod pod) {
         List<ClaimUse> uses = pod.template().claims();
         if (uses.isEmpty()) {
@@ -181,7 +181,7 @@ public final class VolumeState {
                 claim.selectedNode());
     }
 
-    /** The volumes that the claim can have: those reserved for it first, then the smallest. */
+    /** Returns the available volumes that match a claim: pre-bound ones first, then by ascending capacity. */
     private List<Volume> free(VolumeWish wish) {
         return free.getOrDefault(wish.className(), Map.of()).values().stream()
                 .filter(volume -> !given.containsKey(volume.offer().name()) && wish.accepts(volume.offer()))
@@ -191,9 +191,9 @@ public final class VolumeState {
                 .toList();
     }
 
-    // ---- limits of nodes
+    // ---- node volume limits
 
-    /** The pod's volumes that matter to a node: only drivers that limit them, or that must be there, are of interest. */
+    /** Returns the pod's CSI volumes whose driver has an attach limit or must be installed on the node. */
     private Set<VolumeHandle> attachable(Pod pod) {
         if (driversByNode.isEmpty() && drivers.isEmpty()) {
             return Set.of();
@@ -229,7 +229,7 @@ public final class VolumeState {
         return handles;
     }
 
-    /** A driver of the pod's volumes that the node must have and has not, or null. */
+    /** Returns a CSI driver that the pod requires but the node lacks, or null. */
     @Nullable
     String missingDriver(VolumeNeeds needs, NodeState node) {
         for (VolumeHandle volume : needs.attached()) {
@@ -272,7 +272,7 @@ public final class VolumeState {
         return volumes.stream().filter(volume -> volume.driver().equals(driver)).count();
     }
 
-    /** Why the pod's volumes keep it from the node, or null. */
+    /** Returns the first volume filter's rejection of the node, or null if all pass. */
     @Nullable
     Rejection reject(VolumeNeeds needs, NodeState node) {
         if (needs == VolumeNeeds.NONE || node.node == null) {
@@ -294,7 +294,7 @@ public final class VolumeState {
         return needs.isOutOfZone(node.node) ? Rejection.VOLUME_ZONE : null;
     }
 
-    // ---- pods that cannot go anywhere yet
+    // ---- PreFilter rejections
 
     private static String refusal(Pod pod, ClaimUse use, @Nullable VolumeClaim claim) {
         String quoted = "persistentvolumeclaim \"" + use.name() + "\"";

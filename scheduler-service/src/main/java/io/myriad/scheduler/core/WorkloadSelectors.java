@@ -14,8 +14,8 @@ import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.Workload;
 
 /**
- * The selectors of services and workload controllers: together they say which pods the default spreading counts as
- * siblings of a pod.
+ * The selectors of Services and workload controllers, from which the selector of a pod's default topology spread
+ * constraints is derived.
  */
 final class WorkloadSelectors {
     private static final class Namespace {
@@ -26,13 +26,13 @@ final class WorkloadSelectors {
 
     private final Map<String, Namespace> namespaces = new HashMap<>();
 
-    /** Changes when an answer for a template of this namespace may change. */
+    /** Returns a counter that changes whenever the default selectors in this namespace may change. */
     long epoch(String namespace) {
         Namespace known = namespaces.get(namespace);
         return known == null ? 0 : known.epoch;
     }
 
-    /** A service has this selector now; null when it is gone or selects nothing. */
+    /** Sets a Service's selector; null if the Service was deleted or has none. */
     void setService(String namespace, String name, @Nullable Map<String, String> selector) {
         Namespace target = namespaces.computeIfAbsent(namespace, added -> new Namespace());
         Map<String, String> before = selector == null
@@ -43,7 +43,7 @@ final class WorkloadSelectors {
         }
     }
 
-    /** A controller has this selector now; null when it is gone. */
+    /** Sets a workload controller's selector; null if it was deleted. */
     void setWorkload(String namespace, Workload workload, @Nullable LabelSelector selector) {
         Namespace target = namespaces.computeIfAbsent(namespace, added -> new Namespace());
         LabelSelector before = selector == null
@@ -55,8 +55,8 @@ final class WorkloadSelectors {
     }
 
     /**
-     * Which pods are siblings of a template's: those selected by all services that select it and by its controller.
-     * {@link LabelSelector#everything()} when there are no such services and no such controller.
+     * Returns a template's default selector: the conjunction of the selectors of its controller and of all Services
+     * that select it. Returns {@link LabelSelector#everything()} if there are none.
      */
     LabelSelector siblings(PodTemplate template) {
         Namespace namespace = namespaces.get(template.namespace());

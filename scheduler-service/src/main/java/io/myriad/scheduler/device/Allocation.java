@@ -12,21 +12,21 @@ import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 
 /**
- * The devices that a claim has.
+ * The allocation result of a claim.
  *
- * @param nodes from where they can be used
- * @param sinceMillis when they were allocated, since the epoch; 0 when that is not known
+ * @param nodes the nodes from which the devices are available
+ * @param sinceMillis the allocation time in epoch milliseconds, or 0 if unknown
  */
 public record Allocation(List<Result> results, NodeRequirement nodes, long sinceMillis) {
     /**
-     * A device.
+     * One allocated device.
      *
-     * @param request the request that it satisfies, or {@code request/alternative}
-     * @param adminAccess whether others may have it too
-     * @param shared whether the claim only has a part of it
-     * @param consumed the capacity of that part
-     * @param conditions what has to be true before pods are bound
-     * @param failures what means that this will not come
+     * @param request the request that it satisfies, or {@code request/subrequest}
+     * @param adminAccess whether it is allocated for admin access, which does not exclude other claims
+     * @param shared whether the claim has only a share of it
+     * @param consumed the capacity consumed by that share
+     * @param conditions its binding conditions, which must be true before pods are bound
+     * @param failures its binding failure conditions
      */
     public record Result(String request, DeviceId device, boolean adminAccess, boolean shared,
             Map<String, Quantity> consumed, List<String> conditions, List<String> failures) {}
@@ -53,7 +53,7 @@ public record Allocation(List<Result> results, NodeRequirement nodes, long since
                 result.path("device").asString(""));
     }
 
-    /** Reads which conditions drivers report as true, from {@code status.devices}. */
+    /** Reads the types of each device's true conditions from {@code status.devices}. */
     static Map<DeviceId, List<String>> conditions(JsonNode devices) {
         if (devices.isEmpty()) {
             return Map.of();

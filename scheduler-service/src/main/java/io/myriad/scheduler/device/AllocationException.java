@@ -1,6 +1,6 @@
 package io.myriad.scheduler.device;
 
-/** The search for devices failed: something is wrong with a claim, a class or a pool, or it took too long. */
+/** Thrown if device allocation fails because a claim, class or pool is invalid, or on a timeout. */
 public final class AllocationException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -15,6 +15,6 @@ public final class AllocationException extends RuntimeException {
         this.onNode = onNode;
     }
 
-    /** Whether this only holds for the node that was looked at. */
+    /** Whether the failure applies only to the evaluated node. */
     public boolean isOnNode() { return onNode; }
 }

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.scheduler.model.Node;
 
-/** Makes a claim's {@code status.allocation} of the devices that it gets. */
+/** Builds a claim's {@code status.allocation} from its allocated devices. */
 final class AllocationWriter {
     private final DeviceClaim claim;
     private final Map<String, DeviceClass> classes;
@@ -77,7 +77,10 @@ final class AllocationWriter {
 
     // ---- configuration
 
-    /** That of the classes first, and that of the claim. Without names of requests it is for all of them. */
+    /**
+     * Returns the device configuration: that of the classes, then that of the claim. An entry without request names
+     * applies to all requests.
+     */
     private ArrayNode config(Map<DeviceClaim.Request, DeviceClaim.Alternative> chosen) {
         ArrayNode config = JsonNodeFactory.instance.arrayNode();
         Map<String, Set<String>> users = new LinkedHashMap<>();
@@ -121,7 +124,7 @@ final class AllocationWriter {
 
     // ---- nodes
 
-    /** From where all of the devices can be used, or null for everywhere. */
+    /** Returns the node selector for the nodes that can use all the devices, or null if every node can. */
     private @Nullable JsonNode nodes(List<Search.Grant> grants) {
         ObjectNode selector = JsonNodeFactory.instance.objectNode();
         ObjectNode term = selector.putArray("nodeSelectorTerms").addObject();
@@ -142,7 +145,7 @@ final class AllocationWriter {
         return term.isEmpty() ? null : selector;
     }
 
-    /** Adds the requirements that are not there yet. */
+    /** Adds requirements to a term, skipping duplicates. */
     private static void add(ObjectNode term, JsonNode more, String field) {
         for (JsonNode requirement : more.path(field)) {
             ArrayNode known = term.withArray(field);

@@ -15,8 +15,8 @@ import io.myriad.cel.DeviceSelector;
 import io.myriad.scheduler.model.Node;
 
 /**
- * Finds devices for the claims of a pod, on one node after the other. What holds for all nodes is found out once. Used by one thread, while
- * the cluster does not change.
+ * Allocates devices for a pod's claims, one node at a time, and caches results that apply to all nodes. Not
+ * thread-safe, and valid only while the cluster state is unchanged.
  */
 final class Allocator {
     private static final String HINT = ". consider using CEL optional chaining (.? followed by orValue()) or guarding "
@@ -47,11 +47,11 @@ final class Allocator {
     }
 
     /**
-     * Looks for devices that a node can use.
+     * Allocates devices that are available to a node.
      *
-     * @param timeoutNanos after which time to give up
-     * @return what the claims get, as {@code status.allocation}, in their order; null when the node lacks devices
-     * @throws AllocationException when something is wrong with what claims, classes or slices say, or after the timeout
+     * @param timeoutNanos the time limit of the search
+     * @return the {@code status.allocation} of each claim, in order; null if the node lacks suitable devices
+     * @throws AllocationException if a claim, class or slice is invalid, or on a timeout
      */
     @Nullable
     List<ObjectNode> allocate(Node node, long timeoutNanos) {
@@ -91,7 +91,7 @@ final class Allocator {
         return true;
     }
 
-    /** What is left of the counters of a pool. Less than nothing counts as nothing. */
+    /** Returns the remaining shared counters of a pool. Negative amounts count as zero. */
     Map<String, Map<String, Quantity>> free(Pool pool) {
         return free.computeIfAbsent(pool.id(), id -> {
             Map<String, Map<String, Quantity>> left = new HashMap<>();

@@ -11,19 +11,19 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 
 /**
- * How much of something a device has, and which parts of it can be requested.
+ * One capacity of a device, with its request policy.
  *
- * @param standard what a request gets that names no amount, or null for everything
- * @param values the only amounts that can be had; empty for any
- * @param range the range of amounts, or null
+ * @param standard the default amount for a request that names none, or null for the full capacity
+ * @param values the valid amounts; empty if any is valid
+ * @param range the valid range of amounts, or null
  */
 record Capacity(Quantity value, @Nullable Quantity standard, List<Quantity> values, @Nullable Range range) {
     private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1000);
 
-    /** Amounts from a minimum, at most a maximum, in steps; each may be missing. */
+    /** A valid range: minimum, maximum and step, each of which may be null. */
     record Range(@Nullable Quantity min, @Nullable Quantity max, @Nullable Quantity step) {
-        /** Whether all can be counted in thousandths; otherwise parts of a whole are rounded up. */
+        /** Whether all values can be represented in milli-units. Otherwise fractions are rounded up to integers. */
         private boolean countsThousandths() {
             return isThousandths(min) && isThousandths(max) && isThousandths(step);
         }
@@ -54,10 +54,10 @@ record Capacity(Quantity value, @Nullable Quantity standard, List<Quantity> valu
     }
 
     /**
-     * What a request consumes.
+     * Returns the amount that a request consumes.
      *
-     * @param requested the amount, or null for none
-     * @throws AllocationException when it cannot be counted in the steps of the range, or is negative
+     * @param requested the requested amount, or null
+     * @throws AllocationException if it is negative or cannot be represented in the range's steps
      */
     Quantity consumed(String name, @Nullable Quantity requested) {
         Quantity consumed = requested == null ? standard == null ? value : standard : rounded(name, requested);
@@ -112,7 +112,7 @@ record Capacity(Quantity value, @Nullable Quantity standard, List<Quantity> valu
         return scaled.setScale(0, RoundingMode.UP).toBigInteger();
     }
 
-    /** Whether the amount can be had. */
+    /** Whether the request policy allows the amount. */
     boolean permits(Quantity amount) {
         if (standard != null && amount.equals(standard)) {
             return true;

@@ -6,7 +6,7 @@ import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
 
-/** A constraint of a claim with the attributes of the devices that are chosen so far. */
+/** Tracks a claim's constraint during allocation: the attribute values of the devices chosen so far. */
 final class ConstraintState {
     private static final Set<String> COMPARABLE = Set.of("string", "int", "bool", "version");
 
@@ -17,7 +17,7 @@ final class ConstraintState {
         this.constraint = constraint;
     }
 
-    /** Adds a device, unless the constraint is against it. */
+    /** Adds a device. Returns false if that would violate the constraint. */
     boolean add(DeviceClaim.Request request, DeviceClaim.Alternative asked, Device device) {
         if (!constraint.isAbout(request, asked)) {
             return true;

@@ -10,22 +10,22 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 import io.myriad.cel.SelectableDevice;
 
-/** A device of a slice. Immutable but for what selectors see of it, which is made when the first one asks. */
+/** A device in a ResourceSlice. Immutable, except for its CEL representation, which is created lazily. */
 final class Device {
-    /** What a device takes of the counters that it shares with others. */
+    /** The amounts that a device consumes from a shared counter set. */
     record Consumption(String counterSet, Map<String, Quantity> counters) {}
 
     final DeviceId id;
-    /** From where it can be used, if the slice leaves that to its devices. */
+    /** The nodes that can use the device, if its slice has {@code perDeviceNodeSelection}. */
     final NodeChoice nodes;
-    /** Whether the claim stays on the node that the device was allocated for. */
+    /** Whether an allocation is restricted to the node that it was made for. */
     final boolean bindsToNode;
-    /** Whether several claims can have a part of it each. */
+    /** Whether the device allows multiple allocations. */
     final boolean shared;
     final Map<String, Capacity> capacity;
     final List<Consumption> consumes;
     final List<DeviceTaint> taints;
-    /** Conditions that its driver fulfils before pods are bound. */
+    /** The conditions that its driver must set before pods are bound. */
     final List<String> bindingConditions;
     final List<String> bindingFailureConditions;
     private final JsonNode given;
@@ -53,7 +53,7 @@ final class Device {
         return list.valueStream().map(value -> value.asString("")).toList();
     }
 
-    /** @throws IllegalArgumentException when an attribute is not understood */
+    /** @throws IllegalArgumentException if an attribute is invalid */
     SelectableDevice selectable() {
         if (selectable == null) {
             selectable = SelectableDevice.of(id.driver(), given);
@@ -61,7 +61,7 @@ final class Device {
         return selectable;
     }
 
-    /** The attribute with this domain and name, or null. The domain of the driver need not be written. */
+    /** Returns the attribute with this fully qualified name, or null. The slice may omit the driver's domain. */
     @Nullable
     JsonNode attribute(String qualifiedName) {
         JsonNode exact = given.path("attributes").get(qualifiedName);

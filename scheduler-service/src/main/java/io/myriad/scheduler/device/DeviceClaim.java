@@ -11,33 +11,32 @@ import io.myriad.api.value.Quantity;
 import io.myriad.api.value.ResourceVersions;
 
 /**
- * A ResourceClaim.
+ * The cached fields of a ResourceClaim.
  *
- * @param owner the uid of the pod that it was made for, or empty
- * @param extended whether it was made for extended resources
- * @param resourceVersion the version of the claim that this is
+ * @param owner the UID of the owning pod, or empty
+ * @param extended whether it was generated for extended resources
  * @param terminating whether it is being deleted
- * @param protectedFromDeletion whether it has the finalizer of allocated claims
- * @param requests the devices that it asks for
- * @param constraints what these have to have in common
- * @param config what they are configured with
- * @param allocation the devices that it has, or null
- * @param users the uids of the pods that it is reserved for
- * @param conditions the true conditions of its devices, by device
+ * @param protectedFromDeletion whether it has the delete-protection finalizer
+ * @param requests its device requests
+ * @param constraints the constraints across those requests
+ * @param config its device configuration
+ * @param allocation its allocation, or null
+ * @param users the UIDs of the pods that it is reserved for
+ * @param conditions the types of each device's true conditions
  */
 public record DeviceClaim(String namespace, String name, String uid, String owner, boolean extended,
         String resourceVersion,
         boolean terminating, boolean protectedFromDeletion, List<Request> requests, List<Constraint> constraints,
         JsonNode config, @Nullable Allocation allocation, List<String> users,
         Map<DeviceId, List<String>> conditions) {
-    /** The finalizer that keeps claims that have devices. */
+    /** The finalizer that protects allocated claims from deletion. */
     public static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
     /**
-     * A request.
+     * A device request.
      *
-     * @param alternatives what satisfies it, the best first
-     * @param ranked whether it is a list of alternatives, which have names of their own then
+     * @param alternatives the exact request, or the subrequests in order of preference
+     * @param ranked whether it uses {@code firstAvailable}, whose subrequests have their own names
      */
     record Request(String name, List<Alternative> alternatives, boolean ranked) {
         static Request of(JsonNode request) {
@@ -50,20 +49,20 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
                     exactly == null);
         }
 
-        /** How results refer to one of the alternatives. */
+        /** Returns the name by which allocation results refer to a request or subrequest. */
         String nameOf(Alternative alternative) {
             return ranked ? name + "/" + alternative.name : name;
         }
     }
 
     /**
-     * Devices of one kind.
+     * An exact request or a subrequest.
      *
-     * @param all whether all there are, or a number of them
-     * @param adminAccess whether they may be in use
-     * @param selectors CEL expressions that they satisfy
-     * @param given the tolerations as they are written to allocations
-     * @param capacity what each has to have left, or has to have
+     * @param all whether the allocation mode is All rather than ExactCount
+     * @param adminAccess whether it requests admin access, which allows devices that are in use
+     * @param selectors the CEL expressions that the devices must satisfy
+     * @param given the tolerations in API format, to be copied to the allocation
+     * @param capacity the capacity requested from each device
      */
     record Alternative(String name, String className, boolean all, long count, boolean adminAccess,
             List<String> selectors, List<DeviceTaint.Toleration> tolerations, JsonNode given,
@@ -78,11 +77,11 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
     }
 
     /**
-     * What devices have in common, or have not.
+     * A {@code matchAttribute} or {@code distinctAttribute} constraint.
      *
-     * @param requests the requests that it is about; empty for all
-     * @param attribute the attribute that is compared
-     * @param distinct whether its values have to differ, or have to be the same
+     * @param requests the requests that it applies to; empty for all
+     * @param attribute the attribute to compare
+     * @param distinct whether the values must differ rather than match
      */
     record Constraint(List<String> requests, String attribute, boolean distinct) {
         static Constraint of(JsonNode constraint) {
@@ -122,13 +121,13 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
         return list.valueStream().map(selector -> selector.path("cel").path("expression").asString("")).toList();
     }
 
-    /** Whether another version of it has the same devices, in the same state, for the same pods. */
+    /** Whether another version of the claim has the same allocation, consumers and device conditions. */
     public boolean hasStatusOf(@Nullable DeviceClaim other) {
         return other != null && Objects.equals(allocation, other.allocation) && users.equals(other.users)
                 && conditions.equals(other.conditions);
     }
 
-    /** {@code namespace/name}. */
+    /** Returns {@code namespace/name}. */
     public String key() {
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }

@@ -7,12 +7,12 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Timestamps;
 
 /**
- * A DeviceClass.
+ * The cached fields of a DeviceClass.
  *
- * @param selectors CEL expressions that its devices satisfy
- * @param config what claims for it are configured with
- * @param resource the extended resource that containers can ask for to get its devices, or empty
- * @param createdMillis when it was created
+ * @param selectors the CEL expressions that its devices must satisfy
+ * @param config the configuration for claims that use it
+ * @param resource its {@code extendedResourceName}, or empty
+ * @param createdMillis its creation time
  */
 public record DeviceClass(String name, List<String> selectors, JsonNode config, String resource, long createdMillis) {
     public static DeviceClass read(JsonNode deviceClass) {

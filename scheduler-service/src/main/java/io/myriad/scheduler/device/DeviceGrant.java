@@ -4,17 +4,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is to be written to a claim before its pod is bound: that it is reserved for the pod, and its devices.
+ * The update to a claim before its pod is bound: the reservation for the pod, and the allocation.
  *
- * @param extended how to make the claim, if that has to be done first; otherwise null
- * @param allocation its {@code status.allocation}, or null when it has devices already
+ * @param extended the extended resource claim to create first, or null
+ * @param allocation the new {@code status.allocation}, or null if the claim is already allocated
  */
 public record DeviceGrant(DeviceClaim claim, @Nullable ExtendedClaim extended, @Nullable ObjectNode allocation) {
     DeviceGrant(DeviceClaim claim, @Nullable ObjectNode allocation) {
         this(claim, null, allocation);
     }
 
-    /** The same for the claim as it is now. */
+    /** Returns a copy for a newer version of the claim. */
     public DeviceGrant with(DeviceClaim now) {
         return new DeviceGrant(now, extended, allocation);
     }

@@ -1,6 +1,6 @@
 package io.myriad.scheduler.device;
 
-/** What tells a device from all others. */
+/** Uniquely identifies a device. */
 public record DeviceId(String driver, String pool, String name) {
     @Override
     public String toString() {

@@ -14,30 +14,30 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.scheduler.model.Node;
 
-/** What the ResourceClaims of a pod ask of its node, during one attempt to schedule it. */
+/** The node requirements of a pod's ResourceClaims during one scheduling cycle. */
 public final class DeviceNeeds {
-    /** Those of a pod without claims. */
+    /** The requirements of a pod without claims. */
     public static final DeviceNeeds NONE = new DeviceNeeds("", List.of(), Set.of(), null, node -> Plan.NOTHING, 0);
-    /** How many alternatives a request can have. */
+    /** Maximum number of subrequests in a request. */
     private static final int ALTERNATIVES_MAX = 8;
 
-    /** Why a node will not do. */
+    /** Why a node is not feasible. */
     public enum Obstacle {
-        /** There are not enough devices that satisfy the claims. */
+        /** Too few available devices satisfy the claims. */
         LACK,
-        /** A pool of devices contradicts itself, and the others do not suffice. */
+        /** A resource pool is invalid, and the other pools do not suffice. */
         INVALID_POOL,
-        /** Devices that a claim has already cannot be used from there. */
+        /** A claim's allocated devices are not available on the node. */
         ELSEWHERE,
-        /** A claim of an earlier attempt has to go first. */
+        /** An extended resource claim from an earlier cycle must be deleted first. */
         LEFT_OVER
     }
 
     /**
-     * What has to be found for a node.
+     * The allocation work for a node.
      *
-     * @param allocator finds devices, or null when nothing has to be found
-     * @param extended the claim for extended resources, which is the last one; or null
+     * @param allocator the allocator, or null if no claim needs allocation
+     * @param extended the extended resource claim, which is allocated last; or null
      */
     record Plan(@Nullable Allocator allocator, @Nullable ExtendedClaim extended) {
         static final Plan NOTHING = new Plan(null, null);
@@ -59,12 +59,12 @@ public final class DeviceNeeds {
     private final Set<DeviceClaim> elsewhere = new LinkedHashSet<>();
 
     /**
-     * @param refusal why the pod cannot go anywhere yet, or empty
+     * @param refusal why the pod is unschedulable on every node, or empty
      * @param claims the pod's claims
-     * @param failed those whose devices did not become ready
-     * @param leftOver a claim for extended resources that an earlier attempt has made, or null
-     * @param plans what has to be found for each node
-     * @param timeoutNanos how long it may search for one node
+     * @param failed the claims whose binding conditions failed or timed out
+     * @param leftOver an extended resource claim from an earlier cycle, or null
+     * @param plans returns the allocation work for a node
+     * @param timeoutNanos the time limit for allocating on one node
      */
     DeviceNeeds(String refusal, List<DeviceClaim> claims, Set<DeviceClaim> failed,
             @Nullable DeviceClaim leftOver, Function<Node, Plan> plans, long timeoutNanos) {
@@ -80,15 +80,15 @@ public final class DeviceNeeds {
         return new DeviceNeeds(why, List.of(), Set.of(), null, node -> Plan.NOTHING, 0);
     }
 
-    /** Why the pod cannot go anywhere yet, or empty. */
+    /** Returns why the pod is unschedulable on every node, or empty. */
     public String refusal() {
         return refusal;
     }
 
     /**
-     * Why the node will not do, or null.
+     * Returns why the node is not feasible, or null if it is.
      *
-     * @throws AllocationException when something is wrong with a claim, a class or a slice
+     * @throws AllocationException if a claim, class or slice is invalid
      */
     public @Nullable Obstacle reject(Node node) {
         return this == NONE ? null : answer(node).obstacle;
@@ -134,7 +134,9 @@ public final class DeviceNeeds {
         return here ? new Answer(null, allocations, plan.extended) : new Answer(Obstacle.ELSEWHERE);
     }
 
-    /** How good the alternatives are that requests get on the node; 0 when there is no choice. */
+    /**
+     * Returns a node's raw score, which is higher if it satisfies earlier subrequests; 0 if there are no subrequests.
+     */
     public long preference(Node node) {
         long sum = 0;
         int next = 0;
@@ -157,7 +159,7 @@ public final class DeviceNeeds {
         return sum;
     }
 
-    /** What has to be written to the claims when the pod goes to the node. */
+    /** Returns the claim updates for binding the pod to the node. */
     List<DeviceGrant> grants(String pod, Node node) {
         List<DeviceGrant> grants = new ArrayList<>();
         int next = 0;
@@ -177,8 +179,8 @@ public final class DeviceNeeds {
     }
 
     /**
-     * A claim with devices that some node could not use, and that nobody else needs: without them, the pod may find a
-     * place. Null when there is none.
+     * Returns an allocated claim that made some node infeasible and that no other pod uses, so that deallocating it may
+     * help; or null.
      */
     public @Nullable DeviceClaim idle(String pod) {
         return leftOver != null

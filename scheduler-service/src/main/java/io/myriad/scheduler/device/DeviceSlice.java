@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 import io.myriad.scheduler.model.Node;
 
-/** A ResourceSlice: a part of a pool of devices. Compared by identity. */
+/** A ResourceSlice, which holds part of a resource pool. Compared by identity. */
 public final class DeviceSlice {
-    /** A pool of a driver. */
+    /** Identifies a resource pool. */
     record PoolId(String driver, String pool) {
         @Override
         public String toString() {
@@ -22,13 +22,13 @@ public final class DeviceSlice {
     final String name;
     final PoolId pool;
     final long generation;
-    /** How many slices the pool has in this generation. */
+    /** The number of slices in this generation of the pool. */
     final long count;
     final NodeChoice nodes;
     final boolean nodesPerDevice;
     final List<Device> devices;
     final Map<String, Map<String, Quantity>> counterSets;
-    /** Whether it has a set of counters twice. */
+    /** The name of a counter set that occurs twice in the slice, if any. */
     final String repeatedCounterSet;
 
     private DeviceSlice(JsonNode slice) {
@@ -56,7 +56,7 @@ public final class DeviceSlice {
         return new DeviceSlice(slice);
     }
 
-    /** Whether some of it can be used from the node. */
+    /** Whether any of its devices is available to the node. */
     boolean reaches(Node node) {
         return nodes.isNone()
                 ? nodesPerDevice && devices.stream().anyMatch(device -> device.nodes.matches(node))

@@ -20,23 +20,23 @@ import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * The ResourceClaims, ResourceSlices and DeviceClasses of the cluster, and which devices are in use. Devices count as used from the
- * decision on, while they are still being written to the claim.
+ * The cluster's ResourceClaims, ResourceSlices and DeviceClasses, and the allocated devices. A device counts as
+ * allocated from the scheduling decision on, while the claim update is still in flight.
  */
 public final class DeviceState {
-    /** Devices that were chosen for a claim, which does not say so yet. */
+    /** An in-flight allocation that the claim's status does not show yet. */
     private record Pending(String pod, Allocation allocation) {}
 
-    /** How far the devices of a pod are that have to be prepared before it is bound. */
+    /** The state of the binding conditions of a pod's devices. */
     public enum Readiness {
         READY, WAITING, FAILED
     }
 
     private final Map<String, DeviceClaim> claims = new HashMap<>();
     private final Map<String, DeviceClass> classes = new HashMap<>();
-    /** The classes whose devices containers can ask for as extended resources. */
+    /** The DeviceClasses by the extended resource names that they provide. */
     private final Map<String, DeviceClass> classesByResource = new HashMap<>();
-    /** Claims that were made for extended resources, by pod. */
+    /** The claims generated for extended resources, by pod UID. */
     private final Map<String, DeviceClaim> extended = new HashMap<>();
     private final Map<String, DeviceTaintRule> taintRules = new HashMap<>();
     private final Slices slices = new Slices();
@@ -48,9 +48,9 @@ public final class DeviceState {
     private final RandomGenerator random;
 
     /**
-     * @param nanos a steady clock
-     * @param clock the time, with which the age of allocations is compared
-     * @param random for the names of shares
+     * @param nanos a monotonic clock
+     * @param clock the wall clock, for the age of allocations
+     * @param random generates share IDs
      */
     public DeviceState(LongSupplier nanos, InstantSource clock, RandomGenerator random) {
         this.nanos = nanos;
@@ -58,9 +58,9 @@ public final class DeviceState {
         this.random = random;
     }
 
-    // ---- what is seen
+    // ---- informer updates
 
-    /** Sets a claim, or removes it. What is older than what is known is left out. */
+    /** Adds or updates a claim, or removes it if null. A version older than the cached one is ignored. */
     public void setClaim(String namespace, String name, @Nullable DeviceClaim claim) {
         String key = namespace + "/" + name;
         DeviceClaim before = claims.get(key);
@@ -97,24 +97,24 @@ public final class DeviceState {
         }
     }
 
-    /** Sets a slice, or removes it. */
+    /** Adds or updates a slice, or removes it if null. */
     public void setSlice(String name, @Nullable DeviceSlice slice) {
         slices.set(name, slice);
     }
 
-    /** Sets a class, or removes it. */
+    /** Adds or updates a DeviceClass, or removes it if null. */
     public void setClass(String name, @Nullable DeviceClass deviceClass) {
         set(classes, name, deviceClass);
         classesByResource.clear();
         classes.values().stream().sorted(Comparator.comparingLong(DeviceClass::createdMillis)
                 .thenComparing(DeviceClass::name, Comparator.reverseOrder())).forEach(one -> {
                     classesByResource.put(ExtendedRequest.CLASS_PREFIX + one.name(), one);
-                    classesByResource.put(one.resource(), one); // the newest has it
+                    classesByResource.put(one.resource(), one); // the newest class wins
                 });
         classesByResource.remove("");
     }
 
-    /** Sets a rule, or removes it. */
+    /** Adds or updates a DeviceTaintRule, or removes it if null. */
     public void setTaintRule(String name, @Nullable DeviceTaintRule rule) {
         set(taintRules, name, rule);
     }
@@ -127,14 +127,14 @@ public final class DeviceState {
         }
     }
 
-    // ---- what pods ask
+    // ---- pod requirements
 
-    /** Whether the devices of a class can be had as this extended resource. */
+    /** Whether a DeviceClass provides this extended resource. */
     public boolean hasClassOf(String resource) {
         return classesByResource.containsKey(resource);
     }
 
-    /** Which claims the pod lacks, or empty: it need not be tried before they are there. */
+    /** Returns a message about the pod's first missing claim, or empty. The pod is gated until its claims exist. */
     public String missing(Pod pod) {
         for (DeviceUse use : pod.template().devices()) {
             String problem = missing(pod, use);
@@ -177,10 +177,10 @@ public final class DeviceState {
     }
 
     /**
-     * What the pod's claims ask of its node.
+     * Returns the node requirements of a pod's claims.
      *
-     * @param searchMillis how long the search for devices may take for a node; 0 for any time
-     * @param readyMillis how long devices may take to become ready
+     * @param searchMillis the timeout for allocating on one node, or 0 for none
+     * @param readyMillis the timeout for the devices' binding conditions
      */
     public DeviceNeeds needs(Pod pod, long searchMillis, long readyMillis) {
         boolean asksForClass = pod.template().extended().stream().anyMatch(one -> hasClassOf(one.resource()));
@@ -221,7 +221,7 @@ public final class DeviceState {
                 searchMillis == 0 ? Long.MAX_VALUE / 2 : searchMillis * 1_000_000);
     }
 
-    /** The extended resources that the pod gets from classes, as the node itself has none. */
+    /** Returns the pod's extended resources that DeviceClasses provide because the node does not advertise them. */
     private Set<String> fromClasses(Pod pod, Node node) {
         Set<String> resources = new HashSet<>();
         for (ExtendedRequest one : pod.template().extended()) {
@@ -260,15 +260,15 @@ public final class DeviceState {
         return "";
     }
 
-    // ---- what is decided
+    // ---- reservations
 
-    /** The pod goes to the node, and its claims get devices there. Tells what to write to them. */
+    /** Reserves the devices found on the node for the pod. Returns the claim updates to write. */
     public List<DeviceGrant> reserve(Pod pod, DeviceNeeds needs, Node node) {
         List<DeviceGrant> grants = needs.grants(pod.uid(), node);
         for (DeviceGrant grant : grants) {
             if (grant.allocation() != null) {
                 Allocation chosen = Allocation.read(grant.allocation());
-                // A claim that is not made yet is known by its pod.
+                // A claim that does not exist yet is keyed by the pod's UID.
                 pending.put(grant.extended() == null ? grant.claim().uid() : pod.uid(),
                         new Pending(pod.uid(), chosen));
                 usage.add(chosen);
@@ -278,9 +278,9 @@ public final class DeviceState {
     }
 
     /**
-     * The pod does not go to the node after all. Devices that are not written yet are free again.
+     * Unreserves a pod: frees its in-flight allocations.
      *
-     * @return the claims that say that they are reserved for it, or were made for it now
+     * @return the claims that are reserved for the pod or were generated for its extended resources
      */
     public List<DeviceClaim> release(Pod pod) {
         List<DeviceClaim> reserved = new ArrayList<>();
@@ -297,7 +297,7 @@ public final class DeviceState {
         return reserved;
     }
 
-    /** The pod's claims with the one that was made for its extended resources. */
+    /** Returns the pod's claims, including the one generated for its extended resources. */
     public List<DeviceClaim> claimsWithExtended(Pod pod) {
         List<DeviceClaim> all = claims(pod);
         DeviceClaim made = extended.get(pod.uid());
@@ -307,7 +307,7 @@ public final class DeviceState {
         return all;
     }
 
-    /** Whether the drivers have prepared the pod's devices. */
+    /** Returns the combined state of the binding conditions of the pod's devices. */
     public Readiness readiness(Pod pod) {
         Readiness all = Readiness.READY;
         for (DeviceClaim claim : claimsWithExtended(pod)) {
@@ -317,7 +317,7 @@ public final class DeviceState {
         return all;
     }
 
-    /** The drivers that prepare the pod's devices, one for each device. */
+    /** Returns the driver of each of the pod's devices that has binding conditions. */
     public List<String> preparedBy(Pod pod) {
         return claimsWithExtended(pod).stream().map(DeviceClaim::allocation).filter(Objects::nonNull)
                 .flatMap(allocation -> allocation.results().stream()).filter(result -> !result.conditions().isEmpty())

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A taint of a device. */
 record DeviceTaint(String key, String value, String effect) {
-    /** What a request tolerates. */
+    /** A toleration in a device request. */
     record Toleration(String key, String operator, String value, String effect) {
         static List<Toleration> all(JsonNode list) {
             return list.valueStream()
@@ -32,7 +32,7 @@ record DeviceTaint(String key, String value, String effect) {
                 taint.path("effect").asString(""));
     }
 
-    /** Whether it keeps requests with these tolerations away. */
+    /** Whether the taint prevents allocation for a request with these tolerations. */
     boolean prevents(List<Toleration> tolerations) {
         return (effect.equals("NoSchedule") || effect.equals("NoExecute"))
                 && tolerations.stream().noneMatch(toleration -> toleration.tolerates(this));

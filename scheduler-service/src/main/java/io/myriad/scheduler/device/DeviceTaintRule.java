@@ -4,15 +4,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Taints devices that administrators select.
+ * A DeviceTaintRule, which taints the selected devices.
  *
- * @param driver the driver of the devices, or null for any
+ * @param driver the devices' driver, or null for any
  * @param pool their pool, or null for any
  * @param device their name, or null for any
  */
 public record DeviceTaintRule(@Nullable String driver, @Nullable String pool, @Nullable String device,
         DeviceTaint taint) {
-    /** Reads a rule; null when it selects no device. */
+    /** Reads a rule. Returns null if it has no device selector, and so selects nothing. */
     public static @Nullable DeviceTaintRule read(JsonNode rule) {
         JsonNode selector = rule.path("spec").path("deviceSelector");
         return selector.isMissingNode()

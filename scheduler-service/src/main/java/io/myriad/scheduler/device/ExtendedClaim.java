@@ -13,20 +13,20 @@ import io.myriad.scheduler.model.ExtendedRequest;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * The claim that is made for a pod whose containers ask for extended resources of DeviceClasses. Containers that run one
- * after the other share devices.
+ * The ResourceClaim generated for a pod that requests extended resources backed by DeviceClasses. Containers that run
+ * sequentially share devices.
  *
- * @param spec the claim as it is created
- * @param mappings which request has the devices of which container, for the pod's status
+ * @param spec the claim to create
+ * @param mappings the mappings from container resources to requests, for the pod's status
  */
 public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappings) {
-    /** Marks such claims. */
+    /** The annotation that marks an extended resource claim. */
     public static final String ANNOTATION = "resource.kubernetes.io/extended-resource-claim";
 
-    /** A request of the claim, which several containers may use. */
+    /** A request in the claim, which several containers may share. */
     private record Asked(int index, String name, String className, long count) {}
 
-    /** @param classes the classes of the resources that a node has no device plugin for */
+    /** @param classes the DeviceClass of each extended resource that the node does not advertise */
     static ExtendedClaim of(Pod pod, Map<String, DeviceClass> classes) {
         ArrayNode mappings = JsonNodeFactory.instance.arrayNode();
         Map<String, Asked> requests = new TreeMap<>();
@@ -58,7 +58,10 @@ public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappin
         return new ExtendedClaim(DeviceClaim.read(claim), claim, mappings);
     }
 
-    /** Containers that end first use the devices of those that come later, and together as many more as one of them needs. */
+    /**
+     * Maps regular init containers to the devices of later long-running containers, and adds one shared request for the
+     * largest shortfall.
+     */
     private static void brief(List<ExtendedRequest> uses, List<Asked> lasting, DeviceClass type,
             Map<String, Asked> requests, ArrayNode mappings) {
         Asked most = null;

@@ -8,12 +8,12 @@ import io.myriad.api.selector.NodeRequirement;
 import io.myriad.scheduler.model.Node;
 
 /**
- * From which nodes a device can be used.
+ * The nodes that can use a device.
  *
- * @param name the only node, or empty
- * @param all whether from every node
- * @param selector the {@code nodeSelector} as it is written to allocations, or null
- * @param selected the same, for matching
+ * @param name the only such node, or empty
+ * @param all whether every node can
+ * @param selector the {@code nodeSelector} in API format, to be copied to allocations; or null
+ * @param selected the parsed node selector
  */
 record NodeChoice(String name, boolean all, @Nullable JsonNode selector, NodeRequirement selected) {
     /** Reads {@code nodeName}, {@code allNodes} and {@code nodeSelector} of a slice or a device. */

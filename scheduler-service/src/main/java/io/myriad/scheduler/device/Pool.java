@@ -15,21 +15,21 @@ import io.myriad.api.value.Quantity;
 import io.myriad.scheduler.model.Node;
 
 /**
- * The devices of a pool that a node can use.
+ * A resource pool, as seen from one node.
  *
- * @param state whether they can be allocated
- * @param slices the slices with these devices, in the order in which they are tried
- * @param others slices with devices for other nodes
- * @param counters the counters that devices share, by set
+ * @param state whether its devices can be allocated
+ * @param slices the slices with devices for the node, in allocation order
+ * @param others the slices with devices for other nodes
+ * @param counters the shared counters by counter set
  */
 record Pool(DeviceSlice.PoolId id, State state, List<DeviceSlice> slices, List<DeviceSlice> others,
         Map<String, Map<String, Quantity>> counters) {
     /** Whether the devices of a pool can be allocated. */
     enum State {
         USABLE,
-        /** Its driver is still publishing it. */
+        /** The driver has not published all slices yet. */
         INCOMPLETE,
-        /** It contradicts itself. */
+        /** The slices are inconsistent. */
         INVALID
     }
 
@@ -37,9 +37,9 @@ record Pool(DeviceSlice.PoolId id, State state, List<DeviceSlice> slices, List<D
             .thenComparing(pool -> pool.id.driver()).thenComparing(pool -> pool.id.pool());
 
     /**
-     * The pools with devices for a node, in the order in which they are tried: devices with conditions come last.
+     * Returns the pools with devices for a node, in allocation order. Pools with binding conditions come last.
      *
-     * @param known pools by their slices, to which new ones are added: many nodes have the same
+     * @param known a cache of pools by their slices, which many nodes share; new pools are added to it
      */
     static List<Pool> of(Node node, Slices slices, Map<List<DeviceSlice>, Pool> known) {
         Map<DeviceSlice.PoolId, List<DeviceSlice>> newest = new LinkedHashMap<>();

@@ -7,11 +7,11 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
 
-/** Amounts by name, such as counters and capacities. */
+/** Operations on maps of named quantities, such as counters and capacities. */
 final class Quantities {
     private Quantities() {}
 
-    /** @param wrapped whether each amount is in a field {@code value} */
+    /** @param wrapped whether each quantity is nested in a {@code value} field */
     static Map<String, Quantity> read(JsonNode object, boolean wrapped) {
         if (object.isEmpty()) {
             return Map.of();
@@ -22,12 +22,12 @@ final class Quantities {
         return amounts;
     }
 
-    /** Adds to what is there. */
+    /** Adds quantities to the sums. */
     static void add(Map<String, Quantity> sums, Map<String, Quantity> more) {
         more.forEach((name, amount) -> sums.merge(name, amount, Quantity::plus));
     }
 
-    /** Takes away from what is there. */
+    /** Subtracts quantities from the existing sums. */
     static void subtract(Map<String, Quantity> sums, Map<String, Quantity> less) {
         less.forEach((name, amount) -> sums.computeIfPresent(name, (same, sum) -> sum.minus(amount)));
     }

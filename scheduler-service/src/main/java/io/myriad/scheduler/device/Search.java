@@ -15,37 +15,37 @@ import io.myriad.api.value.Uuids;
 import io.myriad.scheduler.model.Node;
 
 /**
- * The search for devices on one node. Devices are tried in a fixed order, one for each that is asked for, and the first
- * combination that satisfies everything is taken, as upstream does. Within a request, combinations are tried and not permutations. The
- * search is exhaustive, and therefore has a deadline.
+ * The backtracking search for devices on one node. Devices are tried in a fixed order, and the first combination that
+ * satisfies all requests and constraints is taken, as upstream does. Within a request, only combinations are tried, not
+ * permutations. The search is exhaustive, so it has a deadline.
  */
 final class Search {
-    /** How many devices a claim can have. */
+    /** Maximum number of devices allocated to one claim. */
     private static final int RESULTS_MAX = 32;
 
     private enum Outcome {
         FOUND,
         NONE,
-        /** The claim would get too many devices, whichever are chosen. */
+        /** The claim would exceed the maximum number of devices, whichever are chosen. */
         TOO_MANY
     }
 
     /**
-     * A device that a claim gets.
+     * A device allocated to a claim.
      *
-     * @param consumed the capacity that it takes of a shared device, or null for all of a device
-     * @param shareId what tells this part from others, or empty
+     * @param consumed the capacity consumed from a shared device, or null for an exclusive allocation
+     * @param shareId the ID of the share, or empty
      */
     record Grant(Task task, Device device, DeviceSlice slice, @Nullable Map<String, Quantity> consumed,
             String shareId) {}
 
-    /** What is to be allocated: one alternative of a request. */
+    /** One exact request or subrequest to allocate. */
     record Task(int claim, int request, DeviceClaim.Alternative asked, long count, List<Candidate> all) {}
 
-    /** A device in its place. */
+    /** A device with its slice and pool. */
     record Candidate(Pool pool, DeviceSlice slice, Device device) {}
 
-    /** Where in the order of devices to go on. */
+    /** The position in the device order at which the search continues. */
     private record Position(int pool, int slice, int device) {
         static final Position START = new Position(0, 0, 0);
     }
@@ -57,9 +57,9 @@ final class Search {
     private final List<List<List<Task>>> tasks = new ArrayList<>();
     private final List<List<ConstraintState>> constraints = new ArrayList<>();
     private final List<List<Grant>> granted = new ArrayList<>();
-    /** The claims that get all of a device. */
+    /** The indexes of the claims to which this search has allocated each whole device. */
     private final Map<DeviceId, Set<Integer>> taken = new HashMap<>();
-    /** What claims get of shared devices. */
+    /** The capacity shares that this search has allocated from each shared device. */
     private final Map<DeviceId, List<Map<String, Quantity>>> shared = new HashMap<>();
     private final Map<DeviceSlice.PoolId, Map<String, Map<String, Quantity>>> consumed = new HashMap<>();
 
@@ -89,7 +89,7 @@ final class Search {
         return results;
     }
 
-    // ---- what is asked for
+    // ---- requests
 
     private void prepare(int index) {
         DeviceClaim claim = allocator.claims.get(index);
@@ -150,7 +150,7 @@ final class Search {
         return allocator.selects(claim, asked, device) && (!slice.nodesPerDevice || device.nodes.matches(node));
     }
 
-    // ---- the search
+    // ---- search
 
     private Outcome nextClaim(int claim) {
         return claim == tasks.size() ? Outcome.FOUND : nextRequest(claim, 0);
@@ -159,7 +159,8 @@ final class Search {
     private Outcome nextRequest(int claim, int request) {
         if (request == tasks.get(claim).size()) {
             Outcome outcome = nextClaim(claim + 1);
-            // With fewer devices for this claim, the others do not get fewer, but may choose other alternatives.
+            // A later claim's size limit is an ordinary failure here: other choices for this claim may change its
+            // subrequests.
             return outcome == Outcome.TOO_MANY ? Outcome.NONE : outcome;
         }
         Outcome outcome = Outcome.TOO_MANY;
@@ -209,7 +210,7 @@ final class Search {
         return Outcome.NONE;
     }
 
-    /** Grants a device and goes on; takes it back when that leads nowhere. */
+    /** Allocates a device tentatively and recurses, backtracking on failure. */
     private Outcome tryWith(Task task, Candidate candidate, int index, Position next) {
         Device device = candidate.device;
         DeviceClaim claim = allocator.claims.get(task.claim);
@@ -274,7 +275,7 @@ final class Search {
         }
     }
 
-    // ---- conditions
+    // ---- checks
 
     private boolean isFree(Task task, Device device) {
         Set<Integer> claims = taken.getOrDefault(device.id, Set.of());
@@ -294,9 +295,9 @@ final class Search {
     }
 
     /**
-     * Whether the device has the capacity asked for.
+     * Whether the device has the requested capacity.
      *
-     * @param left whether what others have of it is taken off
+     * @param left whether to subtract the capacity that other allocations consume
      */
     private boolean fits(DeviceClaim claim, DeviceClaim.Alternative asked, Device device, boolean left) {
         if (!device.capacity.keySet().containsAll(asked.capacity().keySet())) {
@@ -324,7 +325,7 @@ final class Search {
                 .getOrDefault(capacity.getKey(), Quantity.ZERO).compareTo(capacity.getValue().value()) <= 0);
     }
 
-    /** Tells the claim's constraints of a device, until one is against it. Returns how many agree. */
+    /** Adds a device to the claim's constraints until one rejects it. Returns the number that accepted it. */
     private int agree(Task task, Device device) {
         DeviceClaim.Request request = allocator.claims.get(task.claim).requests().get(task.request);
         List<ConstraintState> all = constraints.get(task.claim);
@@ -335,7 +336,7 @@ final class Search {
         return agreed;
     }
 
-    /** Takes what the device needs from the counters of its pool, if that is there. */
+    /** Consumes the device's shared counters from its pool. Returns false if they are insufficient. */
     private boolean count(Candidate candidate) {
         Map<String, Map<String, Quantity>> sums = consumed.computeIfAbsent(candidate.pool.id(),
                 any -> new HashMap<>());

@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.myriad.cel.DeviceSelector;
 
-/** Compiled selectors; those not used for long are dropped. */
+/** A bounded cache of compiled CEL device selectors. */
 final class Selectors {
     private static final int MAX = 128;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-/** The ResourceSlices of the cluster, by node and by pool. */
+/** The cluster's ResourceSlices, indexed by node and by pool. */
 final class Slices {
     private static final String SHARED = "";
 
@@ -17,7 +17,7 @@ final class Slices {
     private final Map<String, Map<String, DeviceSlice>> byNode = new HashMap<>();
     private final Map<DeviceSlice.PoolId, Map<String, DeviceSlice>> byPool = new HashMap<>();
 
-    /** Sets a slice, or removes it. */
+    /** Adds or updates a slice, or removes it if null. */
     void set(String name, @Nullable DeviceSlice slice) {
         DeviceSlice before = slice == null ? byName.remove(name) : byName.put(name, slice);
         if (before != null) {
@@ -37,7 +37,7 @@ final class Slices {
         });
     }
 
-    /** Those that may have devices for a node: its own, and those that are not of one node. */
+    /** Returns the slices that may have devices for a node: its own, and those not tied to a single node. */
     List<DeviceSlice> of(String node) {
         List<DeviceSlice> slices = new ArrayList<>(byNode.getOrDefault(node, Map.of()).values());
         slices.addAll(byNode.getOrDefault(SHARED, Map.of()).values());

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.Quantity;
 
-/** Which devices claims have. */
+/** Tracks the allocated devices and their consumed capacity. */
 final class Usage {
     private static final class Share {
         int claims;
@@ -42,17 +42,17 @@ final class Usage {
         }
     }
 
-    /** Whether a claim has all of the device. */
+    /** Whether the device is allocated exclusively. */
     boolean isTaken(DeviceId device) {
         return whole.containsKey(device);
     }
 
-    /** Whether a claim has all or a part of it. */
+    /** Whether the device is allocated, exclusively or in part. */
     boolean isUsed(DeviceId device) {
         return whole.containsKey(device) || shared.containsKey(device);
     }
 
-    /** What claims have of it, or null when none has a part. */
+    /** Returns the consumed capacity of a shared device, or null if no claim has a share. */
     @Nullable
     Map<String, Quantity> shares(DeviceId device) {
         Share share = shared.get(device);

@@ -1,4 +1,6 @@
-/** Devices of ResourceSlices, claims for them, and the search for devices that satisfy claims. No I/O. */
+/**
+ * Dynamic resource allocation: ResourceSlices, ResourceClaims, and the allocator that matches them. Performs no I/O.
+ */
 @NullMarked
 package io.myriad.scheduler.device;
 

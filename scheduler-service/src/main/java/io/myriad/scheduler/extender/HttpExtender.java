@@ -18,9 +18,9 @@ import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.model.Pod;
 
-/** One extender. Thread-safe. */
+/** The HTTP client for one extender. Thread-safe. */
 final class HttpExtender {
-    /** The largest answer that is read: some tens of thousands of nodes. */
+    /** Maximum response size, enough for tens of thousands of nodes. */
     static final int ANSWER_MAX_BYTES = 64 << 20;
 
     final ExtenderSettings settings;
@@ -39,7 +39,7 @@ final class HttpExtender {
         }
     }
 
-    /** Whether the extender wants to be asked about the pod. */
+    /** Whether the pod requests one of the extender's managed resources, or the extender names none. */
     boolean isInterested(Pod pod) {
         return settings.resources().isEmpty()
                 || pod.template().requests().resources().scalars().keySet().stream()
@@ -47,9 +47,9 @@ final class HttpExtender {
     }
 
     /**
-     * Asks and waits for the answer.
+     * Sends a request and blocks for the response.
      *
-     * @throws ExtenderException when there is none in time, or none that can be read
+     * @throws ExtenderException on a timeout or an invalid response
      */
     JsonNode ask(String verb, JsonNode question) {
         URI url = URI.create(settings.url() + "/" + verb);

@@ -25,18 +25,18 @@ import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.model.Pod;
 
-/** Asks the configured extenders, one after the other, with upstream's messages ({@code k8s.io/kube-scheduler/extender/v1}). */
+/** Calls the configured extenders in order, with upstream's protocol ({@code k8s.io/kube-scheduler/extender/v1}). */
 public final class HttpExtenders implements Extenders {
     private static final Logger log = LoggerFactory.getLogger(HttpExtenders.class);
-    /** Extenders score up to 10, the scheduler up to 100. */
+    /** Scales extender scores (0 to 10) to the scheduler's range (0 to 100). */
     private static final int SCORE_FACTOR = 10;
 
-    /** Gives the objects that extenders are told about. */
+    /** Supplies the full API objects that are sent to extenders. */
     public interface Objects {
-        /** A pod as the API server has it. */
+        /** Returns the full Pod from the API server. */
         JsonNode pod(Pod pod);
 
-        /** A node as it was seen last, or null. */
+        /** Returns the last observed Node, or null. */
         @Nullable
         JsonNode node(String name);
     }
@@ -57,7 +57,7 @@ public final class HttpExtenders implements Extenders {
         }
     }
 
-    /** The answer; null when the extender failed and may fail. */
+    /** Calls an extender. Returns null if it fails and is ignorable. */
     private static <T> @Nullable T unlessIgnored(HttpExtender extender, Question<T> question) {
         try {
             return question.ask(extender);
@@ -142,7 +142,7 @@ public final class HttpExtenders implements Extenders {
                             one.path("Score").asLong(0) * extender.settings.weight() * SCORE_FACTOR, Long::sum);
                 }
             } catch (ExtenderException e) {
-                log.warn("Extender {} gives no scores: {}", extender, e.getMessage()); // others decide
+                log.warn("Extender {} gives no scores: {}", extender, e.getMessage()); // prioritize errors never fail the cycle
             }
         }
         return scores;
@@ -203,9 +203,9 @@ public final class HttpExtenders implements Extenders {
     // ---- binding
 
     /**
-     * Has an extender bind the pod to its node.
+     * Binds a pod through the extender that implements binding.
      *
-     * @param defaultBinder binds the pod when no extender does that for it, or the one that does has failed and may fail
+     * @param defaultBinder used if no extender binds this pod, or if an ignorable one fails
      */
     public CompletableFuture<Void> bind(Pod pod, Supplier<CompletableFuture<Void>> defaultBinder) {
         for (HttpExtender extender : extenders) {

@@ -1,4 +1,4 @@
-/** Asks extenders over HTTP. */
+/** The HTTP client for scheduler extenders. */
 @NullMarked
 package io.myriad.scheduler.extender;
 

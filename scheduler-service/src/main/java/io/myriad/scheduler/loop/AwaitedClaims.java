@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.scheduler.model.Pod;
 
-/** Pods that have a node and wait for what their claims get there: volumes that are made, devices that are prepared. */
+/**
+ * Tracks assumed pods that wait for their claims before binding: for volumes to be provisioned or devices to become
+ * ready.
+ */
 final class AwaitedClaims {
     private record Wait(Pod pod, List<String> claims, long sinceMillis, long deadlineMillis) {}
 
@@ -28,18 +31,18 @@ final class AwaitedClaims {
         }
     }
 
-    /** Since when the pod waits, or -1 when it does not. */
+    /** Returns when the pod started waiting, or -1 if it is not waiting. */
     long sinceMillis(String uid) {
         Wait wait = waits.get(uid);
         return wait == null ? -1 : wait.sinceMillis;
     }
 
-    /** The pods that wait for this claim. */
+    /** Returns the pods that wait for a claim. */
     List<Pod> of(String namespace, String claim) {
         return waits.isEmpty() ? List.of() : List.copyOf(byClaim.getOrDefault(namespace + "/" + claim, List.of()));
     }
 
-    /** The pod waits no more; tells whether it did. */
+    /** Ends a pod's wait. Returns whether it was waiting. */
     boolean end(String uid) {
         Wait wait = waits.remove(uid);
         if (wait == null) {
@@ -55,7 +58,7 @@ final class AwaitedClaims {
         return true;
     }
 
-    /** A pod that has waited too long, or null. */
+    /** Returns a pod whose deadline has passed, or null. */
     @Nullable
     Pod overdue(long nowMillis) {
         Wait first = byDeadline.peek();

@@ -16,19 +16,19 @@ import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * What pods with ResourceClaims go through beside the others:
+ * The additional scheduling steps of pods with ResourceClaims:
  *
  * <pre>
- *   gated --claims made--> queue --node chosen--> reserved --written to claims--> preparing --devices ready--> bound
+ *   gated --claims exist--> queue --node selected--> reserved --claims updated--> preparing --devices ready--> bound
  * </pre>
  */
 final class DeviceBinding {
     private final DeviceState state;
     private final PodWriter writer;
     private final LoopListener listener;
-    /** Pods that wait for claims to be made, by claim. */
+    /** The pods that wait for a claim to be created, by claim. */
     private final Map<String, Map<String, Pod>> gated = new HashMap<>();
-    /** What is still to be written to the claims of pods that have a node. */
+    /** The pending claim updates of assumed pods, by pod UID. */
     private final Map<String, List<DeviceGrant>> reserved = new HashMap<>();
     private final AwaitedClaims preparing = new AwaitedClaims();
 
@@ -38,7 +38,7 @@ final class DeviceBinding {
         this.listener = listener;
     }
 
-    /** The pod as the queue is to see it: gated, when it lacks claims. */
+    /** Returns the pod for the queue, marked as gated if any of its claims does not exist. */
     Pod gated(Pod pod) {
         Pod.Pending pending = pod.pending();
         if (pending == null || pod.template().devices().isEmpty()) {
@@ -49,7 +49,7 @@ final class DeviceBinding {
             return pod;
         }
         for (DeviceUse use : pod.template().devices()) {
-            if (use.claim() != null) { // otherwise the pod changes when the claim is made
+            if (use.claim() != null) { // without a name yet, the pod's status update signals the claim's creation
                 gated.computeIfAbsent(pod.namespace() + "/" + use.claim(), any -> new HashMap<>()).put(pod.uid(), pod);
             }
         }
@@ -57,7 +57,7 @@ final class DeviceBinding {
                 pending.condition(), pending.generation(), pending.resourceVersion()));
     }
 
-    /** The pod waits for no claims any more. */
+    /** Stops tracking a pod that waited for its claims to be created. */
     void forget(Pod pod) {
         for (DeviceUse use : pod.template().devices()) {
             gated.computeIfPresent(pod.namespace() + "/" + use.claim(), (claim, pods) -> {
@@ -67,20 +67,20 @@ final class DeviceBinding {
         }
     }
 
-    /** The pods that may have waited for this claim. They wait no more, unless they are {@link #gated} again. */
+    /** Removes and returns the pods that were gated on a claim. {@link #gated} must check them again. */
     List<Pod> waitingFor(String namespace, String claim) {
         Map<String, Pod> pods = gated.remove(namespace + "/" + claim);
         return pods == null ? List.of() : new ArrayList<>(pods.values());
     }
 
-    /** The pod goes to a node. Its devices are its own from now on. */
+    /** Reserves the devices of a pod that is assumed on a node. */
     void reserve(Pod pod, DeviceNeeds needs, Node node) {
         if (needs != DeviceNeeds.NONE) {
             reserved.put(pod.uid(), state.reserve(pod, needs, node));
         }
     }
 
-    /** Binds the pod. First its claims are written, if it has any. */
+    /** Binds a pod, after updating its claims if it has any. */
     void bind(Pod pod) {
         List<DeviceGrant> grants = reserved.remove(pod.uid());
         if (grants == null) {
@@ -90,7 +90,7 @@ final class DeviceBinding {
         }
     }
 
-    /** The pod waits for its devices. It may do so already. */
+    /** Starts waiting for the binding conditions of a pod's devices, unless it already waits. */
     void await(Pod pod, long nowMillis, long longestMillis) {
         if (!isPreparing(pod.uid())) {
             writer.event(pod, false, "BindingConditionsPending", "Scheduling",
@@ -101,7 +101,7 @@ final class DeviceBinding {
     }
 
     /**
-     * The pod waits no more, if it did.
+     * Ends a pod's wait for binding conditions, if any, and records it in metrics.
      *
      * @param status {@code success}, {@code failure} or {@code timeout}
      */
@@ -118,18 +118,18 @@ final class DeviceBinding {
         return preparing.sinceMillis(uid) >= 0;
     }
 
-    /** The pods that wait for devices of this claim. */
+    /** Returns the pods that wait for the binding conditions of a claim's devices. */
     List<Pod> preparingWith(String namespace, String claim) {
         return preparing.of(namespace, claim);
     }
 
-    /** A pod that has waited too long, or null. */
+    /** Returns a pod whose binding conditions have timed out, or null. */
     @Nullable
     Pod overdue(long nowMillis) {
         return preparing.overdue(nowMillis);
     }
 
-    /** The pod does not go to its node after all. Tells whether others may get its devices now. */
+    /** Unreserves the claims of a pod that will not be bound. Returns whether devices may have been freed. */
     boolean release(Pod pod) {
         if (pod.template().devices().isEmpty() && pod.template().extended().isEmpty()) {
             return false;

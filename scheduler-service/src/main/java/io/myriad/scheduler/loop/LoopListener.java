@@ -4,35 +4,35 @@ import io.myriad.scheduler.core.ExtensionPoint;
 import io.myriad.scheduler.queue.QueuedPod;
 import io.myriad.scheduler.queue.SchedulingQueue;
 
-/** Hears what the loop does, for metrics. Called by the loop's thread. */
+/** Receives the scheduling loop's measurements for metrics. Called on the loop's thread. */
 public interface LoopListener {
-    /** A decision took so long. */
+    /** Records the duration of the scheduling algorithm. */
     void decided(long nanos);
 
-    /** A part of an attempt is over. */
+    /** Records the duration and status of an extension point. */
     void passed(ExtensionPoint point, String profile, boolean success, long nanos);
 
-    /** An attempt came to nothing: {@code unschedulable} or {@code error}. */
+    /** Records a failed scheduling attempt, with the result {@code unschedulable} or {@code error}. */
     void attempted(String result, QueuedPod pod, long nanos);
 
     /**
-     * A pod was bound.
+     * Records a bound pod.
      *
-     * @param nanos from the decision until the binding was written
+     * @param nanos the time from the scheduling cycle until the binding was written
      */
     void bound(QueuedPod pod, long nanos, long nowMillis);
 
     /**
-     * A pod has waited until a device was ready.
+     * Records how long a pod waited for a device's binding conditions.
      *
-     * @param profile the scheduler that the pod names
+     * @param profile the pod's scheduler name
      * @param status {@code success}, {@code failure} or {@code timeout}
      */
     void prepared(String profile, String driver, String status, long millis);
 
-    /** Preemption was tried and found so many victims. */
+    /** Records a preemption attempt and its number of victims. */
     void preempted(int victims);
 
-    /** A step is over and these are the sizes. */
+    /** Reports the queue and cache sizes after a step of the loop. */
     void stepped(SchedulingQueue queue, int pods, int assumed, int nodes, int classes);
 }

@@ -9,44 +9,44 @@ import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
 import io.myriad.scheduler.model.Pod;
 
-/** Writes decisions to the API. No call waits for an answer. */
+/** Writes scheduling decisions to the API server. No method blocks. */
 public interface PodWriter {
-    /** How many more bindings may be under way. */
+    /** Returns how many more bindings may be in flight. */
     int room();
 
     /**
-     * Gives volumes to claims, and has others made for the pod's node. Only {@link Input.Bound} of a failure follows; that it
-     * is done is seen by the claims.
+     * Binds volumes to the pod's claims, and triggers provisioning for its node. A failure is reported as
+     * {@link Input.Bound}; success is observed through the claims.
      */
     void supply(Pod pod, VolumeNeeds.Supply volumes);
 
     /**
-     * Writes to the pod's ResourceClaims which devices they get, and that they are reserved for it. {@link Input.Reserved}
-     * follows, or {@link Input.Bound} of a failure.
+     * Writes the allocations and the pod's reservation to its ResourceClaims. Responds with {@link Input.Reserved}, or
+     * with a failed {@link Input.Bound}.
      */
     void reserve(Pod pod, List<DeviceGrant> grants);
 
-    /** Says in a ResourceClaim that it is not reserved for the pod any more. */
+    /** Removes the pod from a ResourceClaim's {@code reservedFor}. */
     void unreserve(Pod pod, DeviceClaim claim);
 
-    /** Takes the devices from a ResourceClaim that nobody uses. */
+    /** Deallocates a ResourceClaim that is not in use. */
     void deallocate(DeviceClaim claim);
 
-    /** Binds a pod to its node; {@link Input.Bound} follows. */
+    /** Binds a pod to its node. Responds with {@link Input.Bound}. */
     void bind(Pod pod);
 
     /**
-     * Says why a pod has no node: its condition {@code PodScheduled} and, where room is being made for it, the node. Newer
-     * words replace those not written yet.
+     * Updates an unscheduled pod's {@code PodScheduled} condition and nominated node. A newer update replaces a pending
+     * one.
      *
-     * @param condition null to leave it as it is
-     * @param nominatedNode the node, empty for none any more, null to leave it as it is
+     * @param condition the condition, or null to leave it unchanged
+     * @param nominatedNode the nominated node; empty to clear it, null to leave it unchanged
      */
     void explain(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode);
 
     /** Records an event about a pod. */
     void event(Pod pod, boolean warning, String reason, String action, String note);
 
-    /** Ends a pod for the sake of a more important one. */
+    /** Preempts a victim for a higher-priority pod. */
     void displace(Pod victim, Pod preemptor);
 }

@@ -15,7 +15,7 @@ import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.selector.NodeTerm;
 import io.myriad.api.selector.Requirement;
 
-/** Reads what a pod says about nodes and about other pods: node selector, affinities, spread constraints. */
+/** Reads a pod's scheduling constraints: node selector, affinities and topology spread constraints. */
 public final class AffinityReader {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
@@ -24,7 +24,7 @@ public final class AffinityReader {
 
     // ---- nodes
 
-    /** The nodes from which a PersistentVolume can be reached. */
+    /** Reads the required node affinity of a PersistentVolume. */
     public static NodeRequirement volume(JsonNode volume) {
         JsonNode required = volume.path("spec").path("nodeAffinity").path("required");
         return required.isMissingNode()
@@ -32,7 +32,7 @@ public final class AffinityReader {
                 : NodeRequirement.of(LabelSelector.everything(), required);
     }
 
-    /** The nodes that have one of the topologies that a StorageClass allows. */
+    /** Converts a StorageClass's {@code allowedTopologies} to a node requirement. */
     static NodeRequirement topologies(JsonNode allowed) {
         if (allowed.isEmpty()) {
             return NodeRequirement.NONE;
@@ -50,7 +50,7 @@ public final class AffinityReader {
         return new NodeRequirement(LabelSelector.everything(), terms, null);
     }
 
-    /** The preferences of a node affinity. */
+    /** Reads the preferred terms of a node affinity. */
     public static List<PreferredNodeTerm> preferredNodes(JsonNode affinity) {
         List<PreferredNodeTerm> read = new ArrayList<>(0);
         for (JsonNode preferred : affinity.path(PREFERRED)) {
@@ -100,10 +100,10 @@ public final class AffinityReader {
     }
 
     /**
-     * Topology spread constraints.
+     * Reads topology spread constraints.
      *
-     * @param labels those of the pod
-     * @throws StatusException when a selector is invalid, which validation does not let pass
+     * @param labels the pod's labels
+     * @throws StatusException if a selector is invalid, which validation prevents
      */
     public static List<SpreadConstraint> spread(JsonNode list, Map<String, String> labels) {
         List<SpreadConstraint> constraints = new ArrayList<>(0);

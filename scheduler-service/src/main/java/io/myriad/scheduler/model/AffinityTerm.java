@@ -6,12 +6,12 @@ import java.util.Set;
 import io.myriad.api.selector.LabelSelector;
 
 /**
- * Pods that a pod wants to be near to, or far from, within the domains of a node label.
+ * A pod affinity or anti-affinity term.
  *
- * @param namespaces the namespaces of those pods
- * @param namespaceSelector more namespaces, by their labels
- * @param selector the labels of those pods
- * @param topologyKey the node label
+ * @param namespaces the namespaces of the target pods
+ * @param namespaceSelector selects further namespaces by label
+ * @param selector selects the target pods
+ * @param topologyKey the node label that defines the topology domains
  */
 public record AffinityTerm(Set<String> namespaces, LabelSelector namespaceSelector, LabelSelector selector,
         String topologyKey) {
@@ -20,16 +20,16 @@ public record AffinityTerm(Set<String> namespaces, LabelSelector namespaceSelect
     }
 
     /**
-     * Whether the term means a pod.
+     * Whether the term matches a pod.
      *
-     * @param namespaceLabels the labels of the pod's namespace; empty when it is not known
+     * @param namespaceLabels the labels of the pod's namespace; empty if it is unknown
      */
     public boolean matches(String namespace, Map<String, String> namespaceLabels, Map<String, String> labels) {
         return (namespaces.contains(namespace) || namespaceSelector.matches(namespaceLabels))
                 && selector.matches(labels);
     }
 
-    /** Whether the answer depends on the labels of namespaces. */
+    /** Whether matching depends on namespace labels. */
     public boolean selectsNamespaces() {
         return !namespaceSelector.isNothing() && !namespaceSelector.isEverything();
     }

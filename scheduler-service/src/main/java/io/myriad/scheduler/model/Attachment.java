@@ -3,7 +3,7 @@ package io.myriad.scheduler.model;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A volume that is attached to a node, or is going to be.
+ * The cached fields of a VolumeAttachment.
  *
  * @param volume the name of the PersistentVolume, or empty
  */

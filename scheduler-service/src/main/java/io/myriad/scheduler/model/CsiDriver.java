@@ -3,10 +3,10 @@ package io.myriad.scheduler.model;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What matters of a CSIDriver.
+ * The cached fields of a CSIDriver.
  *
- * @param tracksCapacity whether it says how much storage is left for new volumes
- * @param needsNode whether pods with its volumes only go to nodes that have it
+ * @param tracksCapacity {@code storageCapacity}: whether it publishes CSIStorageCapacity objects
+ * @param needsNode {@code preventPodSchedulingIfMissing}: whether pods with its volumes need a node that has the driver
  */
 public record CsiDriver(boolean tracksCapacity, boolean needsNode) {
     public static CsiDriver read(JsonNode driver) {

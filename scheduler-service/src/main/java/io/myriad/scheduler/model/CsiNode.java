@@ -8,10 +8,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * The CSI drivers of a node.
  *
- * @param limits how many volumes of each driver can be attached
+ * @param limits the maximum number of attached volumes by driver
  */
 public record CsiNode(Map<String, Integer> limits) {
-    /** Of a node that has none, or has not said so. */
+    /** The value for a node without CSI drivers or without a CSINode. */
     public static final CsiNode NONE = new CsiNode(Map.of());
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
@@ -28,7 +28,7 @@ public record CsiNode(Map<String, Integer> limits) {
         return new CsiNode(limits);
     }
 
-    /** How many volumes of the driver can be attached. */
+    /** Returns the maximum number of the driver's volumes that can be attached. */
     public int limit(String driver) {
         return limits.getOrDefault(driver, UNLIMITED);
     }

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ResourceClaim that a pod uses.
  *
- * @param name the pod's name for it
- * @param claim the claim's name, in the pod's namespace; empty when none is needed, null when it is not made yet
- * @param generated whether the claim is made for the pod
+ * @param name the name of the entry in the pod's spec
+ * @param claim the claim's name in the pod's namespace; empty if none is needed, null if not yet generated
+ * @param generated whether the claim is generated from a template
  */
 public record DeviceUse(String name, @Nullable String claim, boolean generated) {}

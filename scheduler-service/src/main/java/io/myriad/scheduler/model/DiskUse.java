@@ -6,13 +6,13 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A disk that a pod names itself, of the kinds that cannot be mounted twice.
+ * An inline disk volume of a type that two pods on one node cannot both mount.
  *
- * @param disk which one
- * @param readOnly whether others that only read may mount it as well
+ * @param disk the disk's identity
+ * @param readOnly whether other read-only mounts may share it
  */
 public record DiskUse(String disk, boolean readOnly) {
-    /** Whether both pods cannot be on one node. */
+    /** Whether the two mounts cannot be on the same node. */
     public boolean conflicts(DiskUse other) {
         return disk.equals(other.disk) && !(readOnly && other.readOnly);
     }

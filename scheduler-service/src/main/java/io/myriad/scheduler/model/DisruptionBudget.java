@@ -8,11 +8,11 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.selector.LabelSelector;
 
 /**
- * How many of some pods may be displaced now.
+ * The cached fields of a PodDisruptionBudget.
  *
- * @param selector the pods, of the budget's namespace; an empty one means none
- * @param allowed how many more may go
- * @param disrupted names of pods that were allowed to go and still count as there
+ * @param selector selects pods in the budget's namespace; an empty selector matches none
+ * @param allowed {@code status.disruptionsAllowed}
+ * @param disrupted the names in {@code status.disruptedPods}, whose evictions are already accounted for
  */
 public record DisruptionBudget(String namespace, String name, LabelSelector selector, int allowed,
         Set<String> disrupted) {
@@ -29,7 +29,7 @@ public record DisruptionBudget(String namespace, String name, LabelSelector sele
                 budget.path("status").path("disruptionsAllowed").asInt(0), disrupted);
     }
 
-    /** Whether the pod's going is charged to the budget. */
+    /** Whether evicting the pod counts against the budget. */
     public boolean covers(Pod pod) {
         return namespace.equals(pod.namespace()) && !selector.isEverything()
                 && selector.matches(pod.template().labels()) && !disrupted.contains(pod.name());

@@ -11,12 +11,12 @@ import io.myriad.api.value.Quantity;
 /**
  * A container's request for an extended resource, such as {@code example.com/gpu: 1}.
  *
- * @param index the container's place among all, init containers first
- * @param place the place of the resource among all that the container asks for, in the order of their names
- * @param brief whether the container ends before the pod runs
+ * @param index the container's index among all containers, init containers first
+ * @param place the resource's index among the container's requests, sorted by name
+ * @param brief whether the container is a regular init container, which exits before the pod runs
  */
 public record ExtendedRequest(String container, int index, String resource, int place, long count, boolean brief) {
-    /** Resources that a DeviceClass has without saying so are named so, with the name of the class. */
+    /** The prefix of a DeviceClass's implicit extended resource name. The class name follows. */
     public static final String CLASS_PREFIX = "deviceclass.resource.kubernetes.io/";
 
     static List<ExtendedRequest> all(JsonNode spec) {

@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A node, as far as placing pods depends on it. Two are equal when no decision can differ.
+ * The fields of a Node that affect scheduling. Equal instances lead to the same decisions.
  *
  * @param unschedulable whether it is cordoned
- * @param allocatable what its pods may use together
- * @param allowedPods how many pods it takes
- * @param images the container images it has
- * @param features what its kubelet says it can do
+ * @param allocatable its allocatable resources
+ * @param allowedPods its allocatable number of pods
+ * @param images the container images present on it
+ * @param features its kubelet's declared features
  */
 public record Node(String name, Map<String, String> labels, List<Taint> taints, boolean unschedulable,
         Resources allocatable, int allowedPods, List<Image> images, Set<String> features) {
     /**
      * An image on a node.
      *
-     * @param names all its names, normalised
+     * @param names all its names, normalized
      */
     public record Image(List<String> names, long sizeBytes) {
         public Image {

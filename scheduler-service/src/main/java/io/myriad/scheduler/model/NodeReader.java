@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
 
-/** Makes a {@link Node} of an API object. */
+/** Converts API objects to {@link Node}s. */
 public final class NodeReader {
     private NodeReader() {}
 

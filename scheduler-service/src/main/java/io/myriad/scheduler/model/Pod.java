@@ -3,50 +3,50 @@ package io.myriad.scheduler.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pod that has not ended.
+ * The scheduler's view of a pod that is not in a terminal phase.
  *
- * @param template what it needs, shared with its like
- * @param priority higher ones are placed first and may displace lower ones
- * @param node the node it is assigned to, or empty
+ * @param template its scheduling requirements, shared with equivalent pods
+ * @param priority its priority; higher ones are scheduled first and may preempt lower ones
+ * @param node the node that it is assigned to, or empty
  * @param terminating whether it is being deleted
- * @param displaced whether it is ending because a scheduler displaced it
- * @param startMillis when it started on its node, since the epoch; 0 when it has not
- * @param pending what matters only while it has no node; null afterwards
+ * @param displaced whether it is terminating because of preemption
+ * @param startMillis its start time in epoch milliseconds, or 0 if it has not started
+ * @param pending the fields needed only while it is unscheduled; null afterwards
  */
 public record Pod(String uid, String name, PodTemplate template, int priority, String node, boolean terminating,
         boolean displaced, long startMillis, @Nullable Pending pending) {
     /**
-     * What matters of a pod that has no node yet.
+     * The fields of an unscheduled pod.
      *
-     * @param schedulerName which scheduler is to place it
-     * @param gated whether gates hold it back
-     * @param nominatedNode the node where room was made for it, or empty
-     * @param preempts whether it may displace pods of lower priority
-     * @param condition its condition {@code PodScheduled}, or null
+     * @param schedulerName its {@code spec.schedulerName}
+     * @param gated whether it has scheduling gates
+     * @param nominatedNode its {@code status.nominatedNodeName}, or empty
+     * @param preempts whether its preemption policy allows preempting lower-priority pods
+     * @param condition its {@code PodScheduled} condition, or null
      * @param generation its {@code metadata.generation}
-     * @param resourceVersion its version, for those who are told about it
+     * @param resourceVersion its resource version, for references in events
      */
     public record Pending(String schedulerName, boolean gated, String nominatedNode, boolean preempts,
             @Nullable Condition condition, long generation, String resourceVersion) {}
 
-    /** A condition that is false, as far as it is compared before it is written again. */
+    /** The fields of the {@code PodScheduled} condition that are compared to avoid redundant writes. */
     public record Condition(boolean holds, String reason, String message) {}
 
     public String namespace() {
         return template.namespace();
     }
 
-    /** {@code namespace/name}. */
+    /** Returns {@code namespace/name}. */
     public String key() {
         return template.namespace() + "/" + name;
     }
 
-    /** The same pod, waiting in another way. */
+    /** Returns a copy with another pending state. */
     public Pod with(Pending newPending) {
         return new Pod(uid, name, template, priority, node, terminating, displaced, startMillis, newPending);
     }
 
-    /** The same pod on a node. */
+    /** Returns a copy that is assigned to a node. */
     public Pod on(String newNode) {
         return new Pod(uid, name, template, priority, newNode, terminating, displaced, startMillis,
                 pending);

@@ -3,16 +3,16 @@ package io.myriad.scheduler.model;
 import java.util.List;
 
 /**
- * A pod's affinity and anti-affinity to other pods.
+ * A pod's inter-pod affinity and anti-affinity terms.
  *
- * @param required pods that must be near; all terms must hold
- * @param forbidden pods that must not be near
- * @param preferred pods that had better be near
- * @param avoided pods that had better be far
+ * @param required the required affinity terms, all of which must be satisfied
+ * @param forbidden the required anti-affinity terms
+ * @param preferred the preferred affinity terms
+ * @param avoided the preferred anti-affinity terms
  */
 public record PodAffinities(List<AffinityTerm> required, List<AffinityTerm> forbidden,
         List<WeightedAffinityTerm> preferred, List<WeightedAffinityTerm> avoided) {
-    /** No wishes. */
+    /** The value for a pod without terms. */
     public static final PodAffinities NONE = new PodAffinities(List.of(), List.of(), List.of(), List.of());
 
     public PodAffinities {

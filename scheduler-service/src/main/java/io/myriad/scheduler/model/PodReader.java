@@ -23,12 +23,11 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.NodeRequirement;
 
 /**
- * Makes a {@link Pod} of an API object. It keeps one instance of equal templates for as long as a pod has it, and of
- * names that repeat, so that a hundred thousand pods of a hundred controllers cost a hundred templates. Used by one
- * thread.
+ * Converts API objects to {@link Pod}s. Equal templates are interned for as long as a pod uses them, as are repeated
+ * names, so 100,000 pods of 100 controllers need only 100 templates. Not thread-safe.
  */
 public final class PodReader {
-    /** Names of namespaces, nodes and schedulers that are kept to be shared; then the collection starts anew. */
+    /** Maximum number of interned namespace, node and scheduler names. */
     private static final int NAMES_MAX = 65_536;
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
 
@@ -37,7 +36,7 @@ public final class PodReader {
     private final Map<PodTemplate, WeakReference<PodTemplate>> templates = new WeakHashMap<>();
     private final Map<String, String> names = new HashMap<>();
 
-    /** What {@link #template} looks at. */
+    /** Returns the mask of the fields that {@link #template} reads. */
     private static FieldMask templateFields() {
         List<String> paths = new ArrayList<>(List.of("metadata.namespace", "metadata.labels",
                 "metadata.ownerReferences.apiVersion", "metadata.ownerReferences.kind",
@@ -60,7 +59,7 @@ public final class PodReader {
         return new FieldMask(POD, paths, Map.of());
     }
 
-    /** The pod, or null when it has ended and uses nothing any more. */
+    /** Converts a pod. Returns null if it is in a terminal phase and so uses no resources. */
     public @Nullable Pod read(ObjectBytes object) {
         ObjectView pod = object.view(POD);
         ObjectView metadata = pod.at("metadata");
@@ -98,7 +97,7 @@ public final class PodReader {
         PodTemplate template = known.of(object);
         for (ClaimUse claim : template.claims()) {
             if (claim.ephemeral()) {
-                return shared(template(pod.tree())); // its name is made of the pod's
+                return shared(template(pod.tree())); // an ephemeral volume's claim name depends on the pod's name
             }
         }
         return template;
@@ -134,7 +133,7 @@ public final class PodReader {
         return known == null ? name : known;
     }
 
-    /** An object of strings, such as labels, in the order given. */
+    /** Reads a string map, such as labels, preserving its order. */
     public static Map<String, String> strings(JsonNode object) {
         if (object.isEmpty()) {
             return Map.of();
@@ -149,7 +148,7 @@ public final class PodReader {
         for (String list : List.of("containers", "initContainers")) {
             for (JsonNode container : spec.path(list)) {
                 if (list.equals("initContainers") && !container.path("restartPolicy").asString("").equals("Always")) {
-                    continue; // its port is free again when the pod runs
+                    continue; // a regular init container releases its ports before the pod runs
                 }
                 for (JsonNode port : container.path("ports")) {
                     int number = port.path("hostPort").asInt(0);
@@ -190,7 +189,10 @@ public final class PodReader {
         return images;
     }
 
-    /** With the tag {@code latest} when it has none; a colon before the last slash belongs to the registry's port. */
+    /**
+     * Appends the tag {@code latest} if an image name has none. A colon before the last slash belongs to the registry's
+     * port.
+     */
     private static String normalised(String image) {
         return image.lastIndexOf(':') <= image.lastIndexOf('/') ? image + ":latest" : image;
     }
@@ -211,7 +213,7 @@ public final class PodReader {
         return null;
     }
 
-    /** The features that kubelets declare and that a pod cannot do without. */
+    /** Returns the node declared features that a pod requires. */
     private static Set<String> features(JsonNode spec) {
         Set<String> features = new HashSet<>(0);
         for (String list : List.of("initContainers", "containers")) {

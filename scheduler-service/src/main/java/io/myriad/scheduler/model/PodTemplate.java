@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.selector.NodeRequirement;
 
 /**
- * Everything about a pod that decides where it fits and how well: its equivalence class. Pods made by one controller
- * share one instance, so that a pod itself costs little.
+ * All properties of a pod that affect filtering and scoring: its equivalence class. The pods of one controller share an
+ * instance, so each pod needs little memory.
  *
- * @param hostPorts the node's ports it occupies
- * @param nodes the nodes it may run on
- * @param preferredNodes the nodes it prefers
- * @param spread its own spread constraints; when empty the cluster's defaults apply
- * @param affinities its wishes about other pods
- * @param images the normalised image names of all containers and image volumes, with repetitions
- * @param workload the controller that owns it, where that one's selector counts
- * @param claims the PersistentVolumeClaims it mounts
- * @param disks the disks it mounts without a claim
- * @param devices the ResourceClaims it uses
- * @param extended the extended resources that its containers ask for
- * @param features what the node's kubelet must be able to do
+ * @param hostPorts the host ports that it uses
+ * @param nodes its node selector and required node affinity
+ * @param preferredNodes its preferred node affinity terms
+ * @param spread its topology spread constraints; if empty, the defaults apply
+ * @param affinities its inter-pod affinity and anti-affinity terms
+ * @param images the normalized image names of all containers and image volumes, including duplicates
+ * @param workload its controller, if that contributes to the default spread selector
+ * @param claims the PersistentVolumeClaims that it mounts
+ * @param disks its inline disk volumes
+ * @param devices the ResourceClaims that it uses
+ * @param extended the extended resources that its containers request
+ * @param features the node declared features that it requires
  */
 public record PodTemplate(String namespace, Map<String, String> labels, Requests requests, List<HostPort> hostPorts,
         List<Toleration> tolerations, NodeRequirement nodes, List<PreferredNodeTerm> preferredNodes,

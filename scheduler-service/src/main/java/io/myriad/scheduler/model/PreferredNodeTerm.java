@@ -3,7 +3,7 @@ package io.myriad.scheduler.model;
 import io.myriad.api.selector.NodeTerm;
 
 /**
- * Nodes that a pod prefers.
+ * A preferred node affinity term.
  *
  * @param weight 1 to 100
  */

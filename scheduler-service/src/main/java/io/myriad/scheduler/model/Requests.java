@@ -1,20 +1,19 @@
 package io.myriad.scheduler.model;
 
 /**
- * What a pod asks for.
+ * The resource requests of a pod.
  *
- * @param resources the requests that must fit: the larger of the sum over containers and what initialisation needs, with
- *            pod-level requests and overhead applied
- * @param scoredMilliCpu as {@code milliCpu}, but a container that asks for no CPU counts as {@link #DEFAULT_MILLI_CPU}
- * @param scoredMemoryBytes as {@code memoryBytes}, but a container that asks for no memory counts as
- *            {@link #DEFAULT_MEMORY_BYTES}
- * @param ownMilliCpu as {@code scoredMilliCpu}, without pod-level requests: by these upstream scores nodes for the pod itself
- * @param ownMemoryBytes the same for memory
+ * @param resources the effective requests that must fit: the maximum of the containers' sum and the init containers'
+ *         needs, with pod-level requests and overhead applied
+ * @param scoredMilliCpu the non-zero CPU request: a container without one counts as {@link #DEFAULT_MILLI_CPU}
+ * @param scoredMemoryBytes the non-zero memory request: a container without one counts as {@link #DEFAULT_MEMORY_BYTES}
+ * @param ownMilliCpu {@code scoredMilliCpu} without pod-level requests, which upstream uses to score the incoming pod
+ * @param ownMemoryBytes {@code scoredMemoryBytes} without pod-level requests
  */
 public record Requests(Resources resources, long scoredMilliCpu, long scoredMemoryBytes, long ownMilliCpu,
         long ownMemoryBytes) {
-    /** What a container without a CPU request counts for when nodes are scored. */
+    /** The CPU request assumed in scoring for a container without one. */
     public static final long DEFAULT_MILLI_CPU = 100;
-    /** What a container without a memory request counts for when nodes are scored. */
+    /** The memory request assumed in scoring for a container without one. */
     public static final long DEFAULT_MEMORY_BYTES = 200L * 1024 * 1024;
 }

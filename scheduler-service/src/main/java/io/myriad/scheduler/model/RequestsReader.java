@@ -10,13 +10,12 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.Quantity;
 
 /**
- * What a pod asks for altogether.
+ * Computes a pod's effective resource requests.
  *
- * <p>
- * Containers run together, ordinary init containers one at a time before them, restartable ones from their turn on. So
- * the sum is the larger of all that stay and the worst moment of initialisation. While a container is being resized the
- * largest of what it asks, what was promised and what it has counts. Requests of the pod as a whole replace the sum for
- * the resources they name; the overhead of the runtime is added.
+ * <p>Regular containers run concurrently, init containers one at a time before them, and sidecars from their start on.
+ * The result is the maximum of the sum of all long-running containers and the peak during initialization. During an
+ * in-place resize, a container counts with the maximum of its desired, allocated and actual requests. Pod-level
+ * requests replace the sum for the resources that they name, and the pod overhead is added.
  */
 final class RequestsReader {
     private static final Map<String, Quantity> SCORED_DEFAULTS = Map.of(ResourceLists.CPU,

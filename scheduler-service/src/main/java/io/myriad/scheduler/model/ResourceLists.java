@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
 
-/** Sums and maxima over API resource lists, exact until they become whole units. */
+/** Sums and maxima of API resource lists. Quantities stay exact until they are converted to integers. */
 final class ResourceLists {
     static final String CPU = "cpu";
     static final String MEMORY = "memory";
@@ -16,7 +16,7 @@ final class ResourceLists {
 
     private ResourceLists() {}
 
-    /** A resource list of the API; values that are no quantities are left out, as validation refuses them. */
+    /** Parses an API resource list. */
     static Map<String, Quantity> read(JsonNode list) {
         if (list.isEmpty()) {
             return Map.of();

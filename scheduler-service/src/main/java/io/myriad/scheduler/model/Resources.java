@@ -3,22 +3,20 @@ package io.myriad.scheduler.model;
 import java.util.Map;
 
 /**
- * Amounts of resources, requested or allocatable.
+ * Requested or allocatable amounts of resources.
  *
- * @param milliCpu thousandths of a core
- * @param memoryBytes bytes
- * @param ephemeralStorageBytes bytes
- * @param scalars all others by name (extended resources, huge pages), whole units, zero amounts included
+ * @param milliCpu CPU in millicores
+ * @param scalars all other resources by name (extended resources, huge pages) in whole units, including zero amounts
  */
 public record Resources(long milliCpu, long memoryBytes, long ephemeralStorageBytes, Map<String, Long> scalars) {
-    /** Nothing of anything. */
+    /** Zero of every resource. */
     public static final Resources NONE = new Resources(0, 0, 0, Map.of());
 
     public Resources {
         scalars = Map.copyOf(scalars);
     }
 
-    /** How much there is of a resource, by its name in the API. */
+    /** Returns the amount of a resource by its API name. */
     public long of(String name) {
         return switch (name) {
             case "cpu" -> milliCpu;

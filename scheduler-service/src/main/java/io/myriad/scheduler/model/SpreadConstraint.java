@@ -3,29 +3,29 @@ package io.myriad.scheduler.model;
 import io.myriad.api.selector.LabelSelector;
 
 /**
- * A topology spread constraint: how evenly pods are to lie over the domains that the values of a node label make.
+ * A topology spread constraint.
  *
- * @param maxSkew the allowed difference between the pod's domain and the emptiest one
- * @param topologyKey the node label
- * @param hard whether a violation forbids a node (DoNotSchedule) or only counts against it (ScheduleAnyway)
- * @param selector which pods of the same namespace are counted; {@code matchLabelKeys} are merged in
- * @param minDomains with fewer domains the emptiest one counts as empty
- * @param honorsAffinity whether only nodes count that the pod's own node requirement admits
- * @param honorsTaints whether only nodes count whose taints the pod tolerates
+ * @param maxSkew the maximum difference between the pod count of the target domain and the global minimum
+ * @param topologyKey the node label that defines the domains
+ * @param hard whether {@code whenUnsatisfiable} is DoNotSchedule rather than ScheduleAnyway
+ * @param selector selects the counted pods in the same namespace; {@code matchLabelKeys} are merged in
+ * @param minDomains with fewer eligible domains than this, the global minimum is 0
+ * @param honorsAffinity whether {@code nodeAffinityPolicy} is Honor
+ * @param honorsTaints whether {@code nodeTaintsPolicy} is Honor
  */
 public record SpreadConstraint(int maxSkew, String topologyKey, boolean hard, LabelSelector selector, int minDomains,
         boolean honorsAffinity, boolean honorsTaints) {
-    /** The label with the node's name, treated apart: each node is its own domain. */
+    /** The hostname topology key, a special case in which each node is its own domain. */
     public static final String HOSTNAME_KEY = "kubernetes.io/hostname";
-    /** The label with the node's zone. */
+    /** The zone topology key. */
     public static final String ZONE_KEY = "topology.kubernetes.io/zone";
 
-    /** The same constraint for pods with other labels. */
+    /** Returns a copy with another selector. */
     public SpreadConstraint counting(LabelSelector others) {
         return new SpreadConstraint(maxSkew, topologyKey, hard, others, minDomains, honorsAffinity, honorsTaints);
     }
 
-    /** A constraint of the cluster's defaults, which prefer an even spread of a workload's pods. */
+    /** Creates a system default constraint, which prefers an even spread of a workload's pods. */
     public static SpreadConstraint byDefault(int maxSkew, String topologyKey, LabelSelector selector) {
         return new SpreadConstraint(maxSkew, topologyKey, false, selector, 1, true, false);
     }

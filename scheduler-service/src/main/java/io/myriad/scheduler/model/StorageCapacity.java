@@ -6,11 +6,11 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Quantity;
 
 /**
- * How much storage is left for new volumes of a StorageClass, for some nodes.
+ * The cached fields of a CSIStorageCapacity: the storage available to a StorageClass in one topology segment.
  *
- * @param nodes the labels of these nodes
- * @param bytes what is left
- * @param largestVolumeBytes the size of the largest volume that can be made
+ * @param nodes selects the nodes of the segment
+ * @param bytes the available capacity
+ * @param largestVolumeBytes the maximum size of a new volume
  */
 public record StorageCapacity(String className, LabelSelector nodes, long bytes, long largestVolumeBytes) {
     public static StorageCapacity read(JsonNode object) {

@@ -5,14 +5,14 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.selector.NodeRequirement;
 
 /**
- * What matters of a StorageClass.
+ * The cached fields of a StorageClass.
  *
- * @param delayed whether volumes are chosen or made when the first pod that uses them is scheduled
- * @param provisioner who makes its volumes, or empty
- * @param topologies the nodes for which they can be made
+ * @param delayed whether its volume binding mode is WaitForFirstConsumer
+ * @param provisioner its provisioner, or empty if it has none
+ * @param topologies its {@code allowedTopologies}
  */
 public record StorageClass(boolean delayed, String provisioner, NodeRequirement topologies) {
-    /** Named by classes whose volumes somebody makes by hand. */
+    /** The provisioner name of classes that have only statically provisioned volumes. */
     public static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     public static StorageClass read(JsonNode storageClass) {
@@ -22,7 +22,7 @@ public record StorageClass(boolean delayed, String provisioner, NodeRequirement 
                 AffinityReader.topologies(storageClass.path("allowedTopologies")));
     }
 
-    /** Whether volumes are made on demand. */
+    /** Whether the class supports dynamic provisioning. */
     public boolean provisions() {
         return !provisioner.isEmpty();
     }

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pod's leave to run on nodes with certain taints.
+ * Allows a pod to be scheduled onto nodes with matching taints.
  *
  * @param key the taint's key, or empty for any
  * @param operator how the values are compared
- * @param value compared with the taint's value
+ * @param value the value to compare with the taint's
  * @param effect the taint's effect, or null for any
  */
 public record Toleration(String key, Operator operator, String value, Taint.@Nullable Effect effect) {
@@ -42,7 +42,7 @@ public record Toleration(String key, Operator operator, String value, Taint.@Nul
         return false;
     }
 
-    /** Whether the taints leave a pod with these tolerations onto the node. */
+    /** Whether the tolerations tolerate all NoSchedule and NoExecute taints. */
     public static boolean admitted(List<Toleration> tolerations, List<Taint> taints) {
         for (int i = 0; i < taints.size(); i++) {
             if (taints.get(i).forbids() && !tolerated(tolerations, taints.get(i))) {
@@ -52,7 +52,7 @@ public record Toleration(String key, Operator operator, String value, Taint.@Nul
         return true;
     }
 
-    /** How many taints advise against the node: those that only prefer and are not tolerated. */
+    /** Returns the number of untolerated PreferNoSchedule taints. */
     public static int discouraged(List<Toleration> tolerations, List<Taint> taints) {
         int count = 0;
         for (int i = 0; i < taints.size(); i++) {

@@ -9,20 +9,20 @@ import io.myriad.api.volume.StorageClassName;
 import io.myriad.api.volume.VolumeWish;
 
 /**
- * What matters of a PersistentVolumeClaim.
+ * The cached fields of a PersistentVolumeClaim.
  *
- * @param owner the uid of the pod that it was made for, or empty
+ * @param owner the UID of the owning pod, or empty
  * @param className the name of its StorageClass, or empty
  * @param volume the name of its volume, or empty
- * @param lost whether its volume is gone
+ * @param lost whether its phase is Lost
  * @param terminating whether it is being deleted
- * @param exclusive whether only one pod may use it
- * @param selectedNode the node that its volume is being made for, or empty
- * @param wish what it asks of a volume; null when binding is complete
+ * @param exclusive whether its access mode is ReadWriteOncePod
+ * @param selectedNode the node for which its volume is being provisioned, or empty
+ * @param wish its requirements on a volume; null once binding is complete
  */
 public record VolumeClaim(String owner, String className, String volume, boolean lost, boolean terminating,
         boolean exclusive, String selectedNode, @Nullable VolumeWish wish) {
-    /** Provisioners look for this annotation. */
+    /** The annotation that tells provisioners which node a volume is for. */
     public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 

@@ -1,8 +1,8 @@
 package io.myriad.scheduler.model;
 
 /**
- * Identifies a volume that a CSI driver attaches.
+ * Identifies a CSI volume.
  *
- * @param handle the driver's name for it
+ * @param handle the volume handle within the driver
  */
 public record VolumeHandle(String driver, String handle) {}

@@ -1,7 +1,7 @@
 package io.myriad.scheduler.model;
 
 /**
- * A preference for, or against, being near certain pods.
+ * A preferred pod affinity or anti-affinity term.
  *
  * @param weight 1 to 100
  */

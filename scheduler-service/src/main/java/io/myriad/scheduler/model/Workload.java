@@ -1,12 +1,12 @@
 package io.myriad.scheduler.model;
 
 /**
- * The controller that made a pod, of the kinds whose selector the default spreading uses.
+ * A pod's controller, of a kind whose selector is used for default topology spreading.
  *
- * @param name its name, in the pod's namespace
+ * @param name its name in the pod's namespace
  */
 public record Workload(Kind kind, String name) {
-    /** The kinds with a selector that counts. */
+    /** The controller kinds whose selector is used. */
     public enum Kind {
         REPLICA_SET, STATEFUL_SET, REPLICATION_CONTROLLER
     }

@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A label of a PersistentVolume that says in which zones or regions it is.
+ * A zone or region label of a PersistentVolume.
  *
- * @param key the label, in its current or its old form
+ * @param key the label key, in its stable or its deprecated beta form
  */
 public record ZoneLabel(String key, Set<String> values) {
     private static final String SEPARATOR = "__";
-    /** Old names of the labels, with the current ones. */
+    /** Maps the deprecated beta label keys to the stable ones. */
     private static final Map<String, String> KEYS = Map.of("failure-domain.beta.kubernetes.io/zone",
             "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
             "topology.kubernetes.io/region");
@@ -36,7 +36,7 @@ public record ZoneLabel(String key, Set<String> values) {
         return KEYS.containsKey(key) || KEYS.containsValue(key);
     }
 
-    /** Whether a node is in one of the zones; one that does not say where it is counts as everywhere. */
+    /** Whether a node is in one of the zones. A node without any zone label matches all. */
     public boolean admits(Node node) {
         String zone = node.labels().getOrDefault(key, node.labels().get(KEYS.getOrDefault(key, key)));
         return zone == null ? node.labels().keySet().stream().noneMatch(ZoneLabel::isZone) : values.contains(zone);

@@ -1,4 +1,4 @@
-/** What the scheduler keeps of API objects: compact immutable values, and the readers that create them. */
+/** The scheduler's compact immutable representations of API objects, and the readers that create them. */
 @NullMarked
 package io.myriad.scheduler.model;
 

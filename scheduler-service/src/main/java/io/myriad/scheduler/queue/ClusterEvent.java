@@ -5,58 +5,58 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 
-/** Something that happened in the cluster and that may make room for a pod that found none. */
+/** A cluster event that may make an unschedulable pod schedulable. */
 public sealed interface ClusterEvent {
     /**
-     * A node came or changed.
+     * A node was added or updated.
      *
-     * @param before null when it is new
+     * @param before its previous state, or null if it was added
      */
     record NodeChanged(@Nullable Node before, Node now) implements ClusterEvent {}
 
-    /** A node went, and with it perhaps the emptiest domain of a spread constraint. */
+    /** A node was deleted, which may remove the minimum domain of a topology spread constraint. */
     record NodeRemoved(Node last) implements ClusterEvent {}
 
-    /** A pod is on a node now. */
+    /** A pod was assigned to a node. */
     record PodPlaced(Pod pod) implements ClusterEvent {}
 
-    /** A pod is on a node no more. */
+    /** An assigned pod was removed from its node. */
     record PodRemoved(Pod pod) implements ClusterEvent {}
 
-    /** A pod on a node has other labels or needs. */
+    /** The labels or requirements of an assigned pod changed. */
     record PodChanged(Pod before, Pod now) implements ClusterEvent {}
 
-    /** A claim was made, or has changed. */
+    /** A PersistentVolumeClaim was added or updated. */
     record ClaimChanged(String namespace, String name, boolean added) implements ClusterEvent {}
 
-    /** A volume of this class can be had by claims. */
+    /** A PersistentVolume of this storage class became available for binding. */
     record VolumeFreed(String className) implements ClusterEvent {}
 
-    /** A StorageClass was made, or has changed. */
+    /** A StorageClass was added or updated. */
     record StorageClassChanged(boolean added) implements ClusterEvent {}
 
     /**
-     * A CSI driver has reported something: where it runs, what is attached, how much storage is free.
+     * A CSINode, CSIDriver, VolumeAttachment or CSIStorageCapacity changed.
      *
-     * @param name upstream's, such as {@code CSINodeAdd}
+     * @param name upstream's event label, such as {@code CSINodeAdd}
      */
     record StorageReported(String name) implements ClusterEvent {}
 
     /**
-     * A ResourceClaim was made, or its status has changed.
+     * A ResourceClaim was added, or its status changed.
      *
-     * @param freed whether it has given up devices, which others may get
+     * @param freed whether it was deallocated, which frees devices for other claims
      */
     record DeviceClaimChanged(String namespace, String name, boolean added, boolean freed) implements ClusterEvent {}
 
     /**
-     * There are other devices.
+     * The available devices changed.
      *
-     * @param name upstream's, such as {@code ResourceSliceAdd}
+     * @param name upstream's event label, such as {@code ResourceSliceAdd}
      */
     record DevicesReported(String name) implements ClusterEvent {}
 
-    /** The name in metrics, as upstream's. */
+    /** Returns upstream's {@code event} label for metrics. */
     default String label() {
         return switch (this) {
             case NodeChanged changed -> changed.before() == null ? "NodeAdd" : "NodeUpdate";

@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** A binary heap whose entries know their slot, so that one in the middle can be taken out. */
+/** A binary heap whose entries store their index, so that any entry can be removed efficiently. */
 final class PodHeap {
     private final List<QueuedPod> heap = new ArrayList<>();
     private final Comparator<QueuedPod> order;

@@ -6,27 +6,29 @@ import java.util.Set;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.model.Pod;
 
-/** A pod that waits for a node, with the history of its attempts. Owned by the queue that made it. */
+/** A pod in the scheduling queue, with its attempt history. Owned by the queue that created it. */
 public final class QueuedPod {
-    /** Where the pod waits. */
+    /** The sub-queue that holds a pod. */
     enum Place {
         ACTIVE,
         BACKOFF,
         UNSCHEDULABLE,
         GATED,
-        /** Being tried, or bound. */
+        /** In no sub-queue: the pod is being scheduled or bound. */
         NOWHERE
     }
 
     private Pod pod;
     Place place = Place.NOWHERE;
-    /** Since when it waits in this round. */
+    /** When the pod was last added to the queue. */
     long sinceMillis;
-    /** When its rest after a failure is over. */
+    /** When the pod's backoff expires. */
     long restedMillis;
-    /** Failures in a row, which double the rest. */
+    /** The number of consecutive failures, each of which doubles the backoff. */
     int failures;
-    /** Whether the last failure was none of the pod's: then its rest is not cut short. */
+    /**
+     * Whether the last attempt failed with an error rather than as unschedulable. Such a backoff is never cut short.
+     */
     boolean failedByError;
     int slot = -1;
     final Set<Plugin> rejectedBy = EnumSet.noneOf(Plugin.class);
@@ -37,12 +39,12 @@ public final class QueuedPod {
         this.pod = pod;
     }
 
-    /** The pod as it was seen last. */
+    /** Returns the last observed state of the pod. */
     public Pod pod() {
         return pod;
     }
 
-    /** The scheduler that the pod names. */
+    /** Returns the pod's scheduler name. */
     public String profile() {
         return pod.pending() == null ? "" : pod.pending().schedulerName();
     }
@@ -58,12 +60,12 @@ public final class QueuedPod {
         }
     }
 
-    /** How often it has been tried, the running attempt included. */
+    /** Returns the number of scheduling attempts, including the current one. */
     public int attempts() {
         return attempts;
     }
 
-    /** When it was tried first. */
+    /** Returns the time of the first scheduling attempt. */
     public long firstAttemptMillis() {
         return firstAttemptMillis;
     }

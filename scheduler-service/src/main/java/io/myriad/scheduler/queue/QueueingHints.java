@@ -15,8 +15,8 @@ import io.myriad.scheduler.model.Taint;
 import io.myriad.scheduler.model.Toleration;
 
 /**
- * Decides whether an event may make a pod schedulable that a plugin has rejected, like upstream's queueing hints. If
- * in doubt it returns true: an unnecessary attempt is cheap, a missed one delays the pod by minutes.
+ * Decides whether an event may make a pod schedulable that a plugin has rejected, like upstream's queueing hints. If in
+ * doubt it returns true: an unnecessary attempt is cheap, while a missed one delays the pod by minutes.
  */
 final class QueueingHints {
     private QueueingHints() {}
@@ -183,7 +183,10 @@ final class QueueingHints {
         };
     }
 
-    /** A label of a node that no term names may still matter to terms of other pods. */
+    /**
+     * Whether a node update changes a relevant topology label. For a pod without terms, any label may matter to other
+     * pods' terms.
+     */
     private static boolean topologyChanged(PodTemplate pod, Node before, Node now) {
         if (pod.affinities().required().isEmpty() && pod.affinities().forbidden().isEmpty()) {
             return !before.labels().equals(now.labels());
@@ -217,7 +220,10 @@ final class QueueingHints {
         return false;
     }
 
-    /** Labels of namespaces are not known here: a term that asks for them may mean any. */
+    /**
+     * Whether a term may match a pod. Namespace labels are not available here, so a namespace selector matches any
+     * namespace.
+     */
     private static boolean mayMean(AffinityTerm term, PodTemplate other) {
         return term.selectsNamespaces()
                 ? term.selector().matches(other.labels())
