@@ -95,68 +95,68 @@ import io.myriad.metrics.HeapShare;
 public final class ApiServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ApiServer.class);
     private static final long DRAIN_SECONDS = 10;
-    /** An overloaded server closes this part of its connections at a time. */
+    /** An overloaded server closes 1/n of its connections at a time. */
     private static final int CLOSED_PART = 20;
-    /** Requests may spend this part of their time in a queue, a quarter, but no longer than a minute. */
+    /** A request may wait in a queue for 1/n of its timeout, but no longer than a minute. */
     private static final int WAITING_PART = 4;
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
-    /** The part of the memory for large requests that the bodies of those may take that wait for seats. */
+    /** The bodies of queued requests may use 1/n of the memory for large requests. */
     private static final int WAITING_BODIES_PART = 4;
     private static final Duration LARGE_REQUEST_WAIT = Duration.ofSeconds(15);
 
     /**
-     * How to listen.
+     * The serving settings.
      *
-     * @param address what to bind
-     * @param tls the server's side of TLS, asked for each connection
-     * @param maxStreams concurrent streams of an HTTP/2 connection
-     * @param flows which requests are served now, and which wait
-     * @param minWatch the shortest duration of a watch whose client names none
-     * @param goAwayChance how likely a request makes the client connect again
-     * @param verbosity how much is logged
-     * @param serverAddress where clients of the core group's discovery are sent
-     * @param shutdownDelay how long requests are served after readiness ended
-     * @param requestTimeout how long a request that is no watch may take
-     * @param flags the command line, as {@code /flagz} shows it
+     * @param address the bind address
+     * @param tls supplies the TLS context for each new connection
+     * @param maxStreams the maximum number of concurrent streams per HTTP/2 connection
+     * @param flows API Priority and Fairness
+     * @param minWatch the minimum timeout of a watch that specifies none
+     * @param goAwayChance the probability that a request triggers a GOAWAY
+     * @param verbosity the log verbosity
+     * @param serverAddress the server address published in the core group's discovery
+     * @param shutdownDelay how long requests are still served after readiness starts failing
+     * @param requestTimeout the timeout for requests that are not long-running
+     * @param flags the flags to show at {@code /flagz}
      */
     public record Settings(InetSocketAddress address, Supplier<SslContext> tls, int maxStreams, FlowControl flows,
             Duration minWatch, double goAwayChance, int verbosity, String serverAddress, Duration shutdownDelay,
             Duration requestTimeout, Supplier<Map<String, String>> flags) {}
 
     /**
-     * Who may do what.
+     * Authentication, authorization and auditing.
      *
-     * @param authenticator tells who sends a request
-     * @param clientAuthorities who issues client certificates now
-     * @param proxy how a front proxy names users, or null
-     * @param impersonation lets users act as others
-     * @param authorizer decides
-     * @param audit records requests, or null
+     * @param authenticator authenticates requests
+     * @param clientAuthorities supplies the current client CAs
+     * @param proxy the request header authentication of a front proxy, or null
+     * @param impersonation authorizes impersonation
+     * @param authorizer authorizes requests
+     * @param audit the audit backend, or null
      */
     public record Access(Authenticator authenticator, Supplier<List<X509Certificate>> clientAuthorities,
             @Nullable RequestHeaderConfig proxy,
             Impersonation impersonation, Authorizer authorizer, @Nullable AuditTrail audit) {}
 
     /**
-     * What is served.
+     * The APIs and endpoints to serve.
      *
      * @param schema the built-in types
-     * @param catalog the resources
-     * @param registry what can be done with them
+     * @param catalog the served resources
+     * @param registry the operations on them
      * @param lookup reads objects
-     * @param tables prints them
-     * @param reviews answers reviews
+     * @param tables the printer columns
+     * @param reviews serves reviews
      * @param tokens issues service account tokens, or null
-     * @param issuer tells others how to check them, or null
-     * @param openApi the documents of what is served now
+     * @param issuer the service account issuer's discovery data, or null
+     * @param openApi supplies the current OpenAPI documents
      * @param health the health checks
-     * @param storeAnswers whether the store can be read
-     * @param metrics where requests are counted
-     * @param metricsText what {@code /metrics} shows
+     * @param storeAnswers whether the store is readable
+     * @param metrics the registry for request metrics
+     * @param metricsText renders {@code /metrics}
      * @param backends the client of the proxy
      * @param kubelets how to connect to kubelets
-     * @param extensions the APIs that other servers serve
-     * @param extensionServers finds the routes to them
+     * @param extensions the aggregated APIs
+     * @param extensionServers resolves the routes to their servers
      */
     public record Content(Schema schema, ResourceCatalog catalog, Registry registry, ObjectLookup lookup,
             PrinterColumns tables, Reviews reviews, @Nullable TokenRequests tokens, @Nullable Issuer issuer,
@@ -166,12 +166,12 @@ public final class ApiServer implements AutoCloseable {
             ExtensionServers extensionServers) {}
 
     /**
-     * Who issues service account tokens.
+     * The service account issuer, for OIDC discovery.
      *
      * @param name the issuer, an https URL
-     * @param keysAt where the key set is published, or empty for this server
-     * @param algorithms how tokens are signed
-     * @param keys the key set as JSON
+     * @param keysAt the JWKS URI, or empty for this server's
+     * @param algorithms the signing algorithms
+     * @param keys the JWKS as JSON
      */
     public record Issuer(String name, String keysAt, List<String> algorithms, String keys) {}
 
@@ -186,9 +186,9 @@ public final class ApiServer implements AutoCloseable {
     private @Nullable HttpListener listener;
 
     /**
-     * Puts the server together; it does not listen yet.
+     * Assembles the server without starting to listen.
      *
-     * @param markNotReady called when the server stops: from then on its readiness check fails
+     * @param markNotReady called at the start of shutdown, to make the readiness check fail
      */
     public ApiServer(Settings settings, Access access, Content content, Runnable markNotReady,
             InstantSource clock, RandomGenerator random) {
@@ -265,9 +265,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Begins to listen.
+     * Starts listening.
      *
-     * @throws IOException when the address cannot be bound
+     * @throws IOException if the address cannot be bound
      */
     public void start() throws IOException {
         HttpListener started = HttpListener.start(settings.address(), settings.tls(),
@@ -279,7 +279,7 @@ public final class ApiServer implements AutoCloseable {
         log.info("Serving securely on {}:{}", settings.address().getAddress().getHostAddress(), started.port());
     }
 
-    /** The bytes in flight of all connections, as a part of the memory that buffers may take. */
+    /** Returns the direct memory used by network buffers, as a percentage of its limit. */
     private static int buffersPercent() {
         return (int) (PlatformDependent.usedDirectMemory() * 100 / PlatformDependent.maxDirectMemory());
     }
@@ -291,7 +291,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    /** Tells clients to go away. Their watches end too, as far as they can go on elsewhere. */
+    /** Sends GOAWAY on some connections, and ends those of their watches that can resume from a bookmark. */
     private Set<Object> sendAway(HttpListener started, int number) {
         Set<Object> leaving = started.sendAway(number);
         watches.finish(watch -> watch.takesBookmarks() && leaving.contains(watch.stream().connection()));
@@ -322,12 +322,12 @@ public final class ApiServer implements AutoCloseable {
         return started;
     }
 
-    /** The port that is listened on. */
+    /** Returns the bound port. */
     public int port() {
         return listener().port();
     }
 
-    /** The connections that can be given away to other API servers: those of HTTP/2 clients. */
+    /** Returns the connections that can be shed to other API servers, which are those of HTTP/2 clients. */
     public ConnectionBalance.Connections connections() {
         HttpListener started = listener();
         return new ConnectionBalance.Connections() {
@@ -343,7 +343,7 @@ public final class ApiServer implements AutoCloseable {
         };
     }
 
-    /** Stops: readiness fails first, clients are told to go elsewhere, watches get a last bookmark. */
+    /** Shuts down gracefully: fails readiness, then drains connections and ends watches with a final bookmark. */
     @Override
     public void close() {
         HttpListener started = listener;
@@ -357,7 +357,7 @@ public final class ApiServer implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         overload.close();
-        // In this order: whose watch ends first would begin the next one here.
+        // Drain first, or clients would restart their ended watches on this server.
         started.drain();
         watches.finish(any -> true);
         started.awaitDrained(Duration.ofSeconds(DRAIN_SECONDS));

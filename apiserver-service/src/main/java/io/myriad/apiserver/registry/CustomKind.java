@@ -21,7 +21,7 @@ public interface CustomKind {
     /** Like {@link #conform}, for the result of server-side apply, in which null does not mean absent. */
     List<String> conformApplied(ObjectNode object);
 
-    /** Where objects keep what their scale shows. */
+    /** Returns the field paths of the scale subresource. */
     ScalePaths scalePaths();
 
     /** Returns the {@code openAPIV3Schema} of this version, or a missing node. Must not be modified. */

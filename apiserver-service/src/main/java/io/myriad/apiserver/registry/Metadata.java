@@ -19,7 +19,7 @@ public final class Metadata {
         this.node = node;
     }
 
-    /** The metadata of {@code object}, made if there is none. */
+    /** Returns the metadata of {@code object}, creating it if it is absent. */
     public static Metadata of(ObjectNode object) {
         JsonNode metadata = object.get("metadata");
         return new Metadata(metadata instanceof ObjectNode present ? present : object.putObject("metadata"));

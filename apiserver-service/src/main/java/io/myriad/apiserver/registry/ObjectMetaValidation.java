@@ -36,9 +36,9 @@ public final class ObjectMetaValidation {
     private final boolean builtIn;
 
     /**
-     * @param nameRule how names must look
-     * @param namespaced whether objects live in namespaces
-     * @param builtIn whether finalizers without a domain must be known ones, as they must for built-in kinds
+     * @param nameRule validates object names
+     * @param namespaced whether objects are namespace-scoped
+     * @param builtIn whether unqualified finalizer names must be standard finalizers, as for built-in kinds
      */
     ObjectMetaValidation(NameRule nameRule, boolean namespaced, boolean builtIn) {
         this.nameRule = nameRule;
@@ -68,7 +68,7 @@ public final class ObjectMetaValidation {
         return errors;
     }
 
-    /** What is wrong with the metadata of a new object. */
+    /** Validates the metadata of a new object. */
     List<FieldError> checkNew(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
         Metadata metadata = Metadata.of(object);

@@ -39,9 +39,9 @@ public final class Patcher {
     /**
      * Parses a patch.
      *
-     * @param force whether an apply takes fields over from other managers
-     * @return the change to make
-     * @throws StatusException 400 when it is malformed
+     * @param force whether an apply takes ownership of conflicting fields
+     * @return the update that applies the patch
+     * @throws StatusException 400 if the patch is malformed
      */
     public Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force,
             WriteRequest request) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param selector the label selector, as a LabelSelector, a map or a string; empty if there is none
  */
 public record ScalePaths(List<String> specReplicas, List<String> statusReplicas, List<String> selector) {
-    /** Where built-in kinds keep it. */
+    /** The paths for built-in kinds. */
     public static final ScalePaths BUILTIN = new ScalePaths(List.of("spec", "replicas"), List.of("status", "replicas"),
             List.of("spec", "selector"));
 }

@@ -14,7 +14,9 @@ import io.myriad.apiserver.http.stream.ResponseStream;
 
 /** Records the response to an audited request. */
 public final class AuditedResponse {
-    /** Of an answer that is written piece by piece; larger ones are recorded without their object. */
+    /**
+     * The maximum size of a streamed response to buffer for auditing; larger ones are recorded without their object.
+     */
     private static final int MAX_GATHERED_BYTES = 16 << 20;
 
     private final AuditRecord record;
@@ -33,7 +35,7 @@ public final class AuditedResponse {
         return record;
     }
 
-    /** The whole answer has left. */
+    /** Records a buffered response. */
     void whole(int code, byte[] body) {
         boolean mayBeStatus = code >= 400 || call.method().equals("DELETE");
         JsonNode tree = record.wantsResponse() || mayBeStatus ? tree(body) : null;
@@ -53,14 +55,14 @@ public final class AuditedResponse {
         return value == null ? "" : value;
     }
 
-    /** The handler is done: what is not a watch has been answered, or never will be. */
+    /** Completes the audit record when the handler returns, except for a watch, which outlives its handler. */
     public void handled() {
         if (!watch) {
             record.complete(call.answered() ? call.status() : 200, null);
         }
     }
 
-    /** The answer's stream, which tells when it ends. */
+    /** Wraps a response stream, so that the audit record is completed when the stream ends. */
     ResponseStream stream(int code, ResponseStream stream) {
         if (watch) {
             record.started(code);

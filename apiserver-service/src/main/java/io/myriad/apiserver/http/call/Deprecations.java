@@ -8,29 +8,29 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
 
-/** The served resources that are deprecated, and what their clients are told with every answer. */
+/** The deprecated resources, and the warnings sent with every response for them. */
 public final class Deprecations {
     private static final Map<GroupVersionResource, String> TEXTS = Map.of(
             new GroupVersionResource("", "v1", "endpoints"),
             "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
             new GroupVersionResource("", "v1", "componentstatuses"), "v1 ComponentStatus is deprecated in v1.19+");
 
-    /** The minor releases that deprecated versions which are off by default. */
+    /** The minor release in which each of the disabled-by-default versions was deprecated. */
     private static final Map<String, Integer> VERSIONS = Map.of("admissionregistration.k8s.io/v1alpha1", 35,
             "admissionregistration.k8s.io/v1beta1", 37, "certificates.k8s.io/v1beta1", 37,
             "coordination.k8s.io/v1alpha2", 35, "coordination.k8s.io/v1beta1", 36, "resource.k8s.io/v1alpha3", 36,
             "resource.k8s.io/v1beta1", 35, "resource.k8s.io/v1beta2", 36, "storagemigration.k8s.io/v1beta1", 37);
-    /** Since this release the warnings name the version to use. */
+    /** The first minor release whose deprecation warnings name a replacement version. */
     private static final int NAMES_REPLACEMENT = 37;
     private static final int RELEASES_UNTIL_REMOVAL = 3;
-    /** Newer than the rest of their versions. */
+    /** Resources that are newer than the rest of their version and not deprecated yet. */
     private static final Set<GroupVersionResource> NOT_YET = Set.of(
             new GroupVersionResource("resource.k8s.io", "v1beta2", "devicetaintrules"),
             new GroupVersionResource("resource.k8s.io", "v1alpha3", "resourcepoolstatusrequests"));
 
     private Deprecations() {}
 
-    /** Warns the client of a call about {@code resource}, if there is reason to. */
+    /** Adds a warning to the response if the resource is deprecated. */
     public static void warn(HttpCall call, Resource resource) {
         String text = text(resource);
         if (text != null) {
@@ -38,7 +38,10 @@ public final class Deprecations {
         }
     }
 
-    /** The release that will not serve it any more, empty if there is none yet; null if it is not deprecated. */
+    /**
+     * Returns the release that removes a deprecated resource, or empty if none is planned; null if it is not
+     * deprecated.
+     */
     public static @Nullable String removed(Resource resource) {
         if (text(resource) == null) {
             return null;

@@ -51,17 +51,16 @@ public final class HttpCall {
         this.responseWriter = responseWriter;
     }
 
-    /** The method as sent. */
     public String method() {
         return method;
     }
 
-    /** Path and query as sent. */
+    /** Returns the raw request URI: path and query. */
     public String target() {
         return target;
     }
 
-    /** The path, percent escapes decoded. */
+    /** Returns the percent-decoded path. */
     public String path() {
         return path;
     }
@@ -81,12 +80,12 @@ public final class HttpCall {
         return value == null ? "" : value;
     }
 
-    /** The whole body. Nobody changes the array. */
+    /** Returns the complete body. The array must not be modified. */
     public byte[] body() {
         return body;
     }
 
-    /** The body of a request to a {@code proxy} subresource, which arrives while it is forwarded; otherwise null. */
+    /** Returns the streamed body of a request to a {@code proxy} subresource; null for other requests. */
     public @Nullable ClientInput upload() {
         return upload;
     }
@@ -96,7 +95,7 @@ public final class HttpCall {
         upload = input;
     }
 
-    /** Runs an action on the event loop if the client leaves before the response has begun. */
+    /** Runs an action on the event loop if the client disconnects before the response has started. */
     public void onAbandoned(Runnable action) {
         responseWriter.onAbandoned(action);
     }
@@ -106,22 +105,20 @@ public final class HttpCall {
         return peerCertificates;
     }
 
-    /** The client's address. */
     public SocketAddress remoteAddress() {
         return responseWriter.remoteAddress();
     }
 
-    /** When the request was complete, by {@link System#nanoTime}. */
+    /** Returns when the request was fully received, in terms of {@link System#nanoTime}. */
     public long startNanos() {
         return startNanos;
     }
 
-    /** Headers of the answer. */
     public HttpHeaders responseHeaders() {
         return responseHeaders;
     }
 
-    /** Warnings that travel with the answer, whatever it is. */
+    /** Returns the warnings, which are sent with any response, including errors. */
     public Warnings warnings() {
         return warnings;
     }
@@ -133,29 +130,29 @@ public final class HttpCall {
         }
     }
 
-    /** Has the answer recorded. */
+    /** Enables auditing of the response. */
     void audit(AuditedResponse recorded) {
         audit = recorded;
     }
 
-    /** What is recorded of the call, or null. */
+    /** Returns the audit state of the request, or null if it is not audited. */
     public @Nullable AuditedResponse audit() {
         return audit;
     }
 
-    /** Leaves the seats of the request here, until it has ended or somebody takes them over. */
+    /** Attaches the request's flow control seats, which are held until it ends or {@link #takeSeats} is called. */
     public void seats(Flow.Seats taken) {
         seats = taken;
     }
 
-    /** The seats of the request, which the caller has to give back; null if there are none. */
+    /** Transfers the request's seats to the caller, which must release them. Returns null if there are none. */
     public Flow.@Nullable Seats takeSeats() {
         Flow.Seats taken = seats;
         seats = null;
         return taken;
     }
 
-    /** Gives back the seats of the request, unless that has happened or somebody has taken them over. */
+    /** Releases the request's seats, unless they have already been released or transferred. */
     public void releaseSeats() {
         Flow.Seats taken = takeSeats();
         if (taken != null) {
@@ -168,7 +165,7 @@ public final class HttpCall {
         deadline = running;
     }
 
-    /** Ends the deadline and gives back the seats of a call that turns out to be long-running. */
+    /** Cancels the deadline and releases the seats of a request that turns out to be long-running. */
     public void becomeLongRunning() {
         releaseSeats();
         if (deadline != null) {
@@ -176,37 +173,37 @@ public final class HttpCall {
         }
     }
 
-    /** Runs the handler of the call, on the thread of the call. */
+    /** Runs the request's handler on the current thread; see {@link ResponseWriter#during}. */
     public void during(Runnable handling) {
         responseWriter.during(handling);
     }
 
-    /** Whether an answer was begun. */
+    /** Whether the response has started. */
     public boolean answered() {
         return answered;
     }
 
-    /** The status of the answer, 0 before it was begun. */
+    /** Returns the response status, or 0 before the response has started. */
     public int status() {
         return status;
     }
 
-    /** The length of the answer's body as it was sent, once it is complete; 0 for streams that go on. */
+    /** Returns the size of the response body once it is complete; 0 for a stream that is still open. */
     public long sentBytes() {
         return sentBytes;
     }
 
-    /** A streamed body is complete. */
+    /** Records the size of a completed streamed body. */
     public void sent(long bytes) {
         sentBytes = bytes;
     }
 
-    /** Asks the client to use another connection for its next request; those under way go on. */
+    /** Asks the client to use another connection for new requests; in-flight requests continue. */
     public void closeConnectionGracefully() {
         responseWriter.closeConnectionGracefully();
     }
 
-    /** Answers with a whole body. */
+    /** Sends a response with a complete body. */
     public void respond(int code, byte[] answer) {
         begin(code);
         sentBytes = answer.length;
@@ -218,9 +215,9 @@ public final class HttpCall {
     }
 
     /**
-     * Begins an answer whose body follows.
+     * Starts a streamed response.
      *
-     * @param contentLength the body's length, or -1 when it is not known
+     * @param contentLength the body's length, or -1 if it is unknown
      */
     public ResponseStream stream(int code, long contentLength) {
         begin(code);
@@ -228,7 +225,7 @@ public final class HttpCall {
     }
 
     /**
-     * Answers 101 with these headers alone: from then on the connection is a WebSocket.
+     * Upgrades to a send-only WebSocket with a 101 response that has only these headers.
      *
      * @param form whether its messages are text or binary
      */
@@ -238,9 +235,9 @@ public final class HttpCall {
     }
 
     /**
-     * Answers 101 with these headers alone: from then on the connection is a WebSocket for binary messages.
+     * Upgrades to a bidirectional binary WebSocket with a 101 response that has only these headers.
      *
-     * @param messages takes what the client sends; each write is a message
+     * @param messages receives the client's messages, one per write
      */
     ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
         begin(101);
@@ -248,10 +245,10 @@ public final class HttpCall {
     }
 
     /**
-     * Answers 101 with these headers alone: from then on the connection speaks another protocol with another server.
+     * Upgrades to a tunnel to a backend with a 101 response that has only these headers.
      *
-     * @param server takes what the client sends
-     * @return takes what the server sends
+     * @param server receives the client's data
+     * @return the stream for the backend's data
      */
     public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
         begin(101);

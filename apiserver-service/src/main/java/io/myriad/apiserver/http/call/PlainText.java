@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 public final class PlainText {
     private PlainText() {}
 
-    /** @param noSniff whether browsers are told to take it as text */
+    /** @param noSniff whether to send {@code X-Content-Type-Options: nosniff} */
     public static void respond(HttpCall call, int code, String text, boolean noSniff) {
         call.responseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         if (noSniff) {

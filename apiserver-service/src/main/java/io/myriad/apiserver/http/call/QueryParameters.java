@@ -11,10 +11,9 @@ import io.myriad.api.value.Url;
 
 /** The parameters of a request's query, decoded, in the order sent. Immutable. */
 public final class QueryParameters {
-    /** A request with no query. */
     public static final QueryParameters NONE = new QueryParameters(Map.of());
 
-    /** More pairs than any client sends; what follows is not read. */
+    /** The maximum number of parameters; further ones are ignored. */
     private static final int MAX_PAIRS = 1000;
 
     private final Map<String, List<String>> values;
@@ -23,9 +22,7 @@ public final class QueryParameters {
         this.values = values;
     }
 
-    /**
-     * Reads what follows the question mark. Pairs that are not well-formed are left out, as Go's server leaves them out.
-     */
+    /** Parses a query string. Malformed pairs are skipped, as in Go's HTTP server. */
     public static QueryParameters parse(String query) {
         if (query.isEmpty()) {
             return NONE;
@@ -72,7 +69,9 @@ public final class QueryParameters {
         return values.containsKey(name);
     }
 
-    /** Whether the parameter was sent and means yes: any value but {@code false} and {@code 0}, as apimachinery decides. */
+    /**
+     * Parses a boolean parameter as apimachinery does: true if present with any value but {@code false} and {@code 0}.
+     */
     public boolean flag(String name) {
         String value = first(name);
         return value != null && !value.equalsIgnoreCase("false") && !value.equals("0");

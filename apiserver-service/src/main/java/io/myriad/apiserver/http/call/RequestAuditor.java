@@ -36,10 +36,10 @@ public final class RequestAuditor {
     }
 
     /**
-     * A call arrived.
+     * Starts auditing a request.
      *
-     * @param user who sent it, or null when nobody knows
-     * @throws StatusException 500 when that cannot be recorded and has to be
+     * @param user the requesting user, or null if authentication failed
+     * @throws StatusException 500 if the RequestReceived event cannot be recorded in strict mode
      */
     public void begin(HttpCall call, RequestInfo info, @Nullable User user) {
         Authorizer.Attributes request = info.attributes(user == null ? User.ANONYMOUS : user);
@@ -58,14 +58,14 @@ public final class RequestAuditor {
         if (!record.received()) {
             throw new StatusException(Status.internal("failed to store audit event"));
         }
-        // Whole objects are recorded by who reads them.
+        // Record patches here; other request bodies are recorded when they are decoded.
         if (record.wantsRequest() && call.method().equals("PATCH") && call.body().length > 0) {
             record.sent(tree(call.body(), call.header("Content-Type"), ""));
         }
         call.audit(new AuditedResponse(record, call, this, info.verb().equals("watch")));
     }
 
-    /** A body as JSON, or null when it is none. */
+    /** Decodes a body to a JSON tree. Returns null if it cannot be decoded. */
     @Nullable
     JsonNode tree(byte[] body, String contentType, String encoding) {
         try {

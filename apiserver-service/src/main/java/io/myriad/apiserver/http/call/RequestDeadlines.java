@@ -12,8 +12,8 @@ import io.myriad.api.StatusException;
 import io.myriad.api.value.GoDuration;
 
 /**
- * Interrupts requests that exceed {@code --request-timeout}, or the shorter time that their client gives them. Requests are checked periodically, because a timer per
- * request would cost as much as a small request.
+ * Interrupts requests that exceed {@code --request-timeout} or a shorter {@code timeout} parameter. Requests are
+ * checked periodically, because a timer per request would cost as much as a small request.
  */
 public final class RequestDeadlines implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 100;
@@ -28,7 +28,7 @@ public final class RequestDeadlines implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::interruptLate, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** A request on its thread, until it is {@link #close closed}. */
+    /** The deadline of an in-flight request, which applies to its thread until {@link #close}. */
     public final class Running implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final long startNanos = System.nanoTime();
@@ -40,7 +40,7 @@ public final class RequestDeadlines implements AutoCloseable {
             this.limitNanos = limitNanos;
         }
 
-        /** Whether its time was up before it was closed. */
+        /** Whether the request timed out before it was closed. */
         public synchronized boolean isLate() { return late; }
 
         private synchronized void interruptIfLate(long nowNanos) {
@@ -50,7 +50,7 @@ public final class RequestDeadlines implements AutoCloseable {
             }
         }
 
-        /** From now on the thread is not interrupted any more. */
+        /** Cancels the deadline, so that the thread is no longer interrupted. */
         @Override
         public synchronized void close() {
             over = true;
@@ -63,10 +63,10 @@ public final class RequestDeadlines implements AutoCloseable {
     }
 
     /**
-     * A request begins, on this thread.
+     * Starts the deadline of a request on the current thread.
      *
-     * @param wanted what its client asks for as {@code timeout}, such as {@code 5s}, or empty
-     * @throws StatusException 400 if that is no duration
+     * @param wanted the {@code timeout} parameter, such as {@code 5s}, or empty
+     * @throws StatusException 400 if it is not a valid duration
      */
     public Running begin(String wanted) {
         long limitNanos = patienceNanos;

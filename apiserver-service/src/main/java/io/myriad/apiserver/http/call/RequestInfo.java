@@ -12,28 +12,27 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 
 /**
- * What a request is about, parsed from its method, path and query by the rules of kube-apiserver's request info
- * resolver. The value that is authorized is the one that is served: nothing derives another one from it.
+ * The attributes of a request, parsed from its method, path and query by the rules of kube-apiserver's RequestInfo
+ * resolver. The same instance is used for authorization and for serving, so that the two cannot disagree.
  *
- * @param isResource whether it is about a resource rather than a plain path
- * @param path the path
- * @param verb the API verb, or the lower-case method for plain paths
- * @param prefix {@code api} or {@code apis}, or empty for plain paths
+ * @param isResource whether it is a resource request
+ * @param path the URL path
+ * @param verb the API verb, or the lower-case method for non-resource requests
+ * @param prefix {@code api} or {@code apis}; empty for non-resource requests
  * @param group the API group, empty for the core group
  * @param version the API version
- * @param namespace the namespace that the objects are in, or empty; a Namespace is in none
- * @param resource the plural
- * @param subresource or empty
- * @param name or empty; that of a list or watch is the one that its field selector demands
- * @param rest what follows the subresource, without a leading slash
- * @param watchPath whether the path asks for a watch ({@code /api/v1/watch/pods})
- * @param fieldSelector the field selector of a list, watch or deletecollection as sent, or empty
+ * @param namespace the namespace of the objects, or empty; also empty for a Namespace object
+ * @param resource the plural resource name
+ * @param subresource the subresource, or empty
+ * @param name the object's name, or empty; for a list or watch, the name that its field selector requires
+ * @param rest the path after the subresource, without a leading slash
+ * @param watchPath whether it uses a legacy watch path ({@code /api/v1/watch/pods})
+ * @param fieldSelector the raw field selector of a list, watch or deletecollection, or empty
  */
 public record RequestInfo(boolean isResource, String path, String verb, String prefix, String group, String version,
         String namespace, String resource, String subresource, String name, String rest, boolean watchPath,
         String fieldSelector) {
 
-    /** Subresources of a namespace; anything else below it is a resource inside. */
     /** The paths of the health endpoints; each has a subpath for every check. */
     public static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
 
@@ -41,7 +40,7 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
 
     private static final Set<String> LONG_RUNNING = Set.of("attach", "exec", "log", "portforward", "proxy");
 
-    /** Reads a request. */
+    /** Parses the attributes of a request. */
     public static RequestInfo of(String method, String path, QueryParameters query) {
         List<String> parts = parts(path);
         String prefix = parts.isEmpty() ? "" : parts.getFirst();
@@ -66,7 +65,7 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         String subresource = rest.size() > 2 ? rest.get(2) : "";
         String tail = rest.size() > 3 ? String.join("/", rest.subList(3, rest.size())) : "";
         String verb = watchPath ? "watch" : verb(method, name, query);
-        // As upstream, which leaves the selectors of watch paths out of authorization.
+        // As upstream, the selectors of legacy watch paths are not passed to authorization.
         boolean selects = !watchPath
                 && (verb.equals("list") || verb.equals("watch") || verb.equals("deletecollection"));
         String selector = selects ? query.text("fieldSelector") : "";
@@ -80,18 +79,18 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
                 false, "");
     }
 
-    /** Whether the request goes on as long as the client likes: watches, and what reaches into containers. */
+    /** Whether the request is long-running: a watch, or attach, exec, log, portforward or proxy. */
     public boolean isLongRunning() {
         return verb.equals("watch") || LONG_RUNNING.contains(subresource);
     }
 
-    /** Whether {@link #name} stood in the path; a name may also come from a field selector. */
+    /** Whether {@link #name} came from the path rather than from a field selector. */
     public boolean named() {
         return !verb.equals("list") && !verb.equals("deletecollection") && !(verb.equals("watch") && !watchPath)
                 && !name.isEmpty();
     }
 
-    /** How much it is about, as metrics say it: an object, those of a namespace, or all. */
+    /** Returns the {@code scope} metric label: {@code resource}, {@code namespace} or {@code cluster}. */
     public String scope() {
         if (verb.equals("create") || named()) {
             return "resource";
@@ -99,14 +98,14 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         return namespace.isEmpty() ? "cluster" : "namespace";
     }
 
-    /** What authorizers are asked. A Namespace counts as inside itself: rights in it cover the object. */
+    /** Returns the authorization attributes. For a Namespace object, the namespace attribute is its own name. */
     public Authorizer.Attributes attributes(User user) {
         boolean isNamespace = resource.equals("namespaces") && namespace.isEmpty() && named();
         return new Authorizer.Attributes(user, verb, isNamespace ? name : namespace, group, version, resource,
                 subresource, name, isResource ? "" : path, fieldSelector);
     }
 
-    /** Whether a node, a pod or a service answers; these get every method. */
+    /** Whether the request is for a {@code proxy} subresource, which accepts every HTTP method. */
     public boolean isProxied() {
         return subresource.equals("proxy");
     }
@@ -122,7 +121,9 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         };
     }
 
-    /** A list that selects one name counts as one about that object, so that access to a single one can be granted. */
+    /**
+     * Returns the name that a field selector requires, so that a list of one object can be authorized by resource name.
+     */
     private static String selectedName(String selector) {
         if (!selector.contains("metadata.name")) {
             return "";
@@ -131,12 +132,12 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
             String name = FieldSelector.parse(selector).requiredValue("metadata.name");
             return name == null || !Names.pathSegment(name).isEmpty() ? "" : name;
         } catch (RuntimeException malformed) {
-            // It is rejected where the selector itself is parsed.
+            // A malformed selector is rejected later, by the endpoint.
             return "";
         }
     }
 
-    /** What is between the slashes: between two of them an empty part, which is no resource, and as a namespace means all. */
+    /** Splits a path into segments. Empty segments are kept: they match no resource, and as a namespace mean all. */
     private static List<String> parts(String path) {
         int from = 0;
         int to = path.length();

@@ -14,8 +14,8 @@ public final class SourceAddresses {
     private SourceAddresses() {}
 
     /**
-     * The addresses that proxies name, and last the peer of the connection, as in kube-apiserver. Anyone can set these
-     * headers, so text that is no IP address is left out.
+     * Returns the addresses from the proxy headers followed by the peer address, as in kube-apiserver. Any client can
+     * set these headers, so values that are not IP addresses are skipped.
      */
     public static List<String> of(String forwardedFor, String realIp, SocketAddress peer) {
         List<String> addresses = new ArrayList<>();

@@ -10,14 +10,14 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 
-/** The {@code Status} object of an answer. */
+/** Builds the {@code Status} object of a response. */
 public final class StatusTree {
     public static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Status");
     static final Status.Details NO_DETAILS = new Status.Details("", "", "", "", java.util.List.of(), 0);
 
     private StatusTree() {}
 
-    /** A failure. */
+    /** Returns a failure Status. */
     public static ObjectNode failure(Status status) {
         ObjectNode tree = head(status.continueToken());
         tree.put("status", "Failure");
@@ -28,7 +28,7 @@ public final class StatusTree {
         return tree;
     }
 
-    /** A success; {@code code} is 0 where upstream says none. */
+    /** Returns a success Status; {@code code} is 0 where upstream omits it. */
     public static ObjectNode success(Status.@Nullable Details details, int code) {
         ObjectNode tree = head("");
         tree.put("status", "Success");
@@ -39,7 +39,7 @@ public final class StatusTree {
         return tree;
     }
 
-    /** A failure of a request as a whole, with the empty details that upstream gives it. */
+    /** Returns a failure that concerns no particular object, with empty details as upstream. */
     public static Status general(StatusReason reason, String message) {
         return new Status(reason.code(), reason, message, NO_DETAILS);
     }

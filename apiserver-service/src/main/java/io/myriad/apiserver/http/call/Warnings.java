@@ -14,16 +14,16 @@ import io.myriad.apiserver.admission.WarningRecorder;
  * thread.
  */
 public final class Warnings implements WarningRecorder {
-    /** The total that clients are sure to take; beyond it warnings are shortened, then left out. */
+    /** The total length of warnings that is safe for clients. Beyond it warnings are truncated, then dropped. */
     private static final int MAX_TOTAL_CHARACTERS = 4 << 10;
     private static final int MAX_SHORTENED_CHARACTERS = 256;
 
     private final BiConsumer<String, String> notes;
-    /** Null until there is one: most requests have none. */
+    /** Allocated lazily, since most requests have no warnings. */
     private @Nullable Set<String> texts;
     private long waitedNanos;
 
-    /** @param notes takes notes for the audit log */
+    /** @param notes receives audit annotations */
     Warnings(BiConsumer<String, String> notes) {
         this.notes = notes;
     }
@@ -38,7 +38,7 @@ public final class Warnings implements WarningRecorder {
         waitedNanos += nanos;
     }
 
-    /** How long webhooks took. */
+    /** Returns the time spent waiting for admission webhooks. */
     public long waitedNanos() {
         return waitedNanos;
     }

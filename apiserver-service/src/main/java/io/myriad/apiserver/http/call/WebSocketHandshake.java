@@ -27,15 +27,15 @@ import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 
 /**
- * The opening of a WebSocket (RFC 6455, section 4.2) as upstream's server answers it: an origin has to be named and may be
- * any; of subprotocols the client may offer one, which it gets whatever its name is. Beside it the client may put its
- * token, as browsers' scripts can set no other header.
+ * The WebSocket opening handshake (RFC 6455, section 4.2), as kube-apiserver performs it: an Origin header is required
+ * but not checked, and the client may offer one subprotocol, which is accepted whatever its name. A bearer token may be
+ * sent as an additional subprotocol, because browsers cannot set other headers.
  */
 public final class WebSocketHandshake {
     private static final String TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
     private static final String PROTOCOL = "Sec-WebSocket-Protocol";
     private static final String VERSION = "13";
-    /** Protocols for streams of bytes. */
+    /** The subprotocols for byte streams. */
     private static final Map<String, NettyStream.Form> BYTES = Map.of(
             "binary.k8s.io", NettyStream.Form.BINARY_MESSAGES, "base64.binary.k8s.io",
             NettyStream.Form.BASE64_MESSAGES);
@@ -44,16 +44,16 @@ public final class WebSocketHandshake {
 
     private WebSocketHandshake() {}
 
-    /** Whether the client asks for a WebSocket. */
+    /** Whether the request is a WebSocket upgrade. */
     public static boolean wanted(HttpCall call) {
         return call.header("Upgrade").equalsIgnoreCase("websocket") && call.headers().getAll("Connection").stream()
                 .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
     }
 
     /**
-     * The bearer token among the subprotocols of a WebSocket, or null.
+     * Returns the bearer token among the WebSocket subprotocols, or null.
      *
-     * @throws StatusException Unauthorized, when it cannot be read or stands alone
+     * @throws StatusException 401 if it is malformed or is the only subprotocol
      */
     public static @Nullable String token(HttpCall call) {
         if (!wanted(call)) {
@@ -107,10 +107,10 @@ public final class WebSocketHandshake {
     }
 
     /**
-     * Opens a WebSocket for messages.
+     * Opens a WebSocket for sending messages.
      *
-     * @param text whether messages are text, else binary
-     * @return what is written to it, a message a piece; null when the client's wish was refused, which has been answered
+     * @param text whether messages are text rather than binary
+     * @return the stream, which sends one message per write; null if the handshake was rejected with an error response
      */
     public static @Nullable ResponseStream open(HttpCall call, boolean text) {
         if (!valid(call)) {
@@ -127,10 +127,10 @@ public final class WebSocketHandshake {
     }
 
     /**
-     * Opens a WebSocket for a stream of bytes, such as a log. The client gets the first protocol that it offers and that
-     * is known, and names no origin. As upstream, the first message is empty.
+     * Opens a WebSocket for a byte stream, such as a log. The first known subprotocol that the client offers is
+     * selected, and no Origin is required. As upstream, the first message is empty.
      *
-     * @return what the bytes are written to; null when the client's wish was refused, which has been answered
+     * @return the stream; null if the handshake was rejected with an error response
      */
     public static @Nullable ResponseStream openBytes(HttpCall call) {
         if (!valid(call)) {
@@ -148,23 +148,23 @@ public final class WebSocketHandshake {
         return stream;
     }
 
-    /** The first subprotocol that the client offers and that fits, or null. */
+    /** Returns the first offered subprotocol that matches, or null. */
     public static @Nullable String find(HttpCall call, Predicate<String> fits) {
         return wanted(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
     }
 
     /**
-     * Opens a WebSocket for binary messages in both directions.
+     * Opens a bidirectional binary WebSocket.
      *
-     * @param protocol one that the client offers
-     * @param messages takes what the client sends; each write is a message
-     * @return what the client gets, a message a piece; null when its wish was refused, which has been answered
+     * @param protocol one of the offered subprotocols
+     * @param messages receives the client's messages, one per write
+     * @return the stream, which sends one message per write; null if the handshake was rejected with an error response
      */
     public static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
         return valid(call) ? call.dialogue(accepted(call, List.of(protocol)), messages) : null;
     }
 
-    /** Whether the client speaks this version; if not, it has been told. */
+    /** Validates the handshake's key and version, and sends an error response if they are invalid. */
     private static boolean valid(HttpCall call) {
         if (call.header("Sec-WebSocket-Key").isEmpty()) {
             refuse(call, 400, "mismatch challenge/response");
@@ -198,7 +198,7 @@ public final class WebSocketHandshake {
         return null;
     }
 
-    /** An absolute address or path, as a request line may hold. */
+    /** Whether the text is an absolute URI or path, as allowed in a request line. */
     private static boolean isOrigin(String text) {
         try {
             return text.startsWith("/") || new URI(text).isAbsolute();

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 
 /**
- * Blocks of a long answer, which are made a few ahead of what is written, and come in order. All answers share one thread
- * for each processor. These are no virtual threads: nothing interrupts those, so that short requests would wait for
- * many blocks.
+ * Encodes the blocks of a large response in parallel, a few ahead of the writer, and returns them in order. All
+ * responses share one platform thread per processor. Virtual threads are not used because they are not preempted, so
+ * short requests would wait behind many blocks.
  *
- * @param <T> a block
+ * @param <T> the type of a block
  */
 public final class BlocksAhead<T> {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
@@ -34,17 +34,17 @@ public final class BlocksAhead<T> {
     private final Queue<CompletableFuture<T>> blocks = new ArrayDeque<>();
     private final int most;
 
-    /** Blocks that are made by as many threads as there are. */
+    /** Creates an encoder that runs two blocks ahead per processor. */
     BlocksAhead() {
         this(MOST);
     }
 
-    /** @param most how many blocks there may be that have not been taken */
+    /** @param most the maximum number of blocks that have been added but not taken */
     BlocksAhead(int most) {
         this.most = most;
     }
 
-    /** The blocks of all answers that wait for a thread. */
+    /** Returns the number of blocks, across all responses, that are waiting for a thread. */
     public static int waiting() {
         return THREADS.getQueue().size();
     }
@@ -56,12 +56,12 @@ public final class BlocksAhead<T> {
         return blocks.size() >= most;
     }
 
-    /** Adds a block, which is made by another thread unless it is the last and no other one is under way. */
+    /** Submits a block. It is encoded on the calling thread if it is the last one and no other is pending. */
     void add(Supplier<T> block, boolean last) {
         blocks.add(CompletableFuture.supplyAsync(block, last && blocks.isEmpty() ? Runnable::run : THREADS));
     }
 
-    /** Takes the next block, and waits for it. */
+    /** Waits for the next block and returns it. */
     T next() {
         try {
             T block = blocks.element().get();
@@ -78,7 +78,7 @@ public final class BlocksAhead<T> {
         }
     }
 
-    /** Forgets the blocks that are left. {@code dropped} takes each, as soon as it is made. */
+    /** Discards the remaining blocks, passing each to {@code dropped} once it is encoded. */
     void discard(Consumer<T> dropped) {
         blocks.forEach(block -> block.thenAccept(dropped));
         blocks.clear();

@@ -28,10 +28,10 @@ final class BodyDecodeErrors {
     private BodyDecodeErrors() {}
 
     /**
-     * What to answer to a body in JSON.
+     * Returns the error for an undecodable JSON body.
      *
-     * @param kind what the body must be
-     * @param failure what the reader found
+     * @param kind the expected kind
+     * @param failure the decoder's error
      */
     static StatusException ofJson(byte[] body, GroupVersionKind kind, StatusException failure) {
         String kindless = kindless(body);
@@ -40,7 +40,7 @@ final class BodyDecodeErrors {
                 : unrecognized(body, kind, kindless);
     }
 
-    /** The same for YAML. */
+    /** Returns the error for an undecodable YAML body. */
     static StatusException ofYaml(byte[] body, GroupVersionKind kind, StatusException failure) {
         try {
             return wrongField(YamlReader.read(body, null).object(), kind, failure.status().message());
@@ -62,7 +62,7 @@ final class BodyDecodeErrors {
                 + kind.kind() + "): " + reason + " (" + summary(body) + ")"));
     }
 
-    /** What keeps a text from saying its kind, or null. */
+    /** Returns why the kind cannot be read from a body, or null if it can. */
     static @Nullable String kindless(byte[] body) {
         String error = JsonSyntax.error(body);
         if (error == null) {
@@ -93,7 +93,7 @@ final class BodyDecodeErrors {
         try {
             return JsonMapper.shared().readTree(body);
         } catch (JacksonException tooMuch) {
-            return MissingNode.getInstance(); // too deep, or with numbers that are too long
+            return MissingNode.getInstance(); // nested too deeply, or with numbers that are too long
         }
     }
 

@@ -33,27 +33,27 @@ public final class BodyReader {
     private BodyReader() {}
 
     /**
-     * Reads a body.
+     * Decodes a request body.
      *
-     * @param kind what it must be; an object that names no kind is taken as one
-     * @param type the kind's type, or null to keep everything
-     * @param request says what becomes of unknown fields
+     * @param kind the expected kind, which is assumed if the object names none
+     * @param type the kind's type, or null to keep all fields
+     * @param request determines how unknown fields are treated
      * @return the tree, with {@code apiVersion} and {@code kind}
-     * @throws StatusException 415 for another format, 400 for what cannot be read
+     * @throws StatusException 415 for an unsupported media type, 400 if the body cannot be decoded
      */
     public static ObjectNode read(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type,
             WriteRequest request) {
         return recorded(call, parsed(call, kind, type, request), object -> {});
     }
 
-    /** Whether a body is protobuf that nobody wants to record, so that it need not be decoded. */
+    /** Whether the body is protobuf and is not needed for auditing, so that decoding can be skipped. */
     public static boolean isUnseenProtobuf(HttpCall call) {
         AuditedResponse audited = call.audit();
         return (audited == null || !audited.record().wantsRequest())
                 && format(call, true) == OutputFormat.Encoding.PROTOBUF;
     }
 
-    /** As upstream has it: what was sent as the server understands it, before anything else is done with it. */
+    /** Records the request object for auditing as upstream does: decoded and defaulted, but before admission. */
     private static ObjectNode recorded(HttpCall call, ObjectNode sent, Consumer<ObjectNode> defaults) {
         AuditedResponse audited = call.audit();
         if (audited != null && audited.record().wantsRequest()) {
@@ -113,9 +113,9 @@ public final class BodyReader {
     }
 
     /**
-     * Reads options, which clients may send in any group and version that has them.
+     * Decodes an options object, which clients may send in any group and version that has its kind.
      *
-     * @param kind the name of the kind of options
+     * @param kind the options kind, such as {@code DeleteOptions}
      */
     public static ObjectNode readOptions(HttpCall call, String kind, ObjectType type, WriteRequest request) {
         ObjectNode object = switch (format(call, true)) {
@@ -172,7 +172,7 @@ public final class BodyReader {
                 "the body of the request was in an unknown format - accepted media types include: " + ACCEPTED));
     }
 
-    /** What is of another kind is refused before its fields are looked at. */
+    /** Applies strict decoding. A wrong kind is rejected before unknown fields are reported. */
     private static ObjectNode strict(JsonReader.Parsed parsed, GroupVersionKind kind, WriteRequest request) {
         requireKind(parsed.object(), kind);
         return strict(parsed, kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a "
@@ -225,10 +225,10 @@ public final class BodyReader {
     }
 
     /**
-     * Reads an object of which several versions are taken as the same.
+     * Decodes an object that may be sent in any of several equivalent versions.
      *
-     * @param versions the values of {@code apiVersion} that are taken
-     * @param kind what it is read as
+     * @param versions the accepted values of {@code apiVersion}
+     * @param kind the kind to decode it as
      */
     public static ObjectNode readAnyOf(HttpCall call, Set<String> versions, GroupVersionKind kind, ObjectType type,
             WriteRequest request) {

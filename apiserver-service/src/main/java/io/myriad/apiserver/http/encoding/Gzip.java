@@ -10,16 +10,16 @@ import io.myriad.api.codec.ByteSink;
 import io.myriad.apiserver.http.call.HttpCall;
 
 /**
- * Compression of large answers, at the cheapest level, for clients that ask for it. Several threads compress a long one:
- * its blocks do not refer to each other, and each ends with a whole byte, so that they can be joined.
+ * Gzip compression of large responses at the fastest level. Long responses are compressed in parallel: their blocks are
+ * independent and byte-aligned, so that they can be concatenated.
  */
 final class Gzip {
-    /** Smaller bodies are not worth it. */
+    /** Smaller bodies are not compressed. */
     static final int THRESHOLD_BYTES = 128 << 10;
 
     private Gzip() {}
 
-    /** Whether the client takes gzip. */
+    /** Whether the client accepts gzip. */
     static boolean accepted(HttpCall call) {
         for (String encoding : call.header("Accept-Encoding").split(",")) {
             String[] parts = encoding.strip().split(";");
@@ -30,7 +30,6 @@ final class Gzip {
         return false;
     }
 
-    /** The compressed form of a whole body. */
     static byte[] compress(byte[] body) {
         ByteArraySink out = new ByteArraySink(body.length / 4);
         Sink sink = new Sink(out);
@@ -43,12 +42,12 @@ final class Gzip {
     static final class Sink implements ByteSink {
         private static final int BLOCK_BYTES = 128 << 10;
         /**
-         * How many blocks are stored when one has hardly become smaller, as with archives and keys in base64: compressing
-         * them takes ten times as long as all the rest of the answer.
+         * The number of blocks stored uncompressed after one that barely compressed, such as base64 archives or keys.
+         * Compressing such data takes ten times as long as the rest of the response.
          */
         private static final int STORED_BLOCKS = 32;
         private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, 0};
-        /** A last block without content. */
+        /** An empty final deflate block. */
         private static final byte[] END = {3, 0};
 
         private final ByteSink out;
@@ -84,7 +83,7 @@ final class Gzip {
             write(new byte[]{(byte) b}, 0, 1);
         }
 
-        /** Writes what is left; the sink below stays open. */
+        /** Writes the remaining data and the trailer; the underlying sink stays open. */
         void finish() {
             compressBlock(true);
             while (!ahead.isEmpty()) {
@@ -126,7 +125,7 @@ final class Gzip {
         }
     }
 
-    /** What one thread compresses. */
+    /** The unit of parallel compression. */
     private static final class Block {
         private static final int STORED_BYTES_MAX = 0xffff;
 

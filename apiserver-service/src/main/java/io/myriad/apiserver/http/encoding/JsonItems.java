@@ -13,13 +13,13 @@ import io.myriad.api.codec.ByteSink;
 import io.myriad.api.codec.ConvertingSink;
 
 /**
- * Writes the items of a JSON array. Those of a long list are encoded, and converted for a {@link ConvertingSink}, in blocks by
- * several threads.
+ * Writes the items of a JSON array. Those of a long list are encoded, and converted for a {@link ConvertingSink}, in
+ * blocks by several threads.
  *
- * @param <T> what is encoded
+ * @param <T> the item type
  */
 final class JsonItems<T> {
-    /** Stored bytes that are encoded within half a millisecond. */
+    /** The block size in stored bytes, which takes about half a millisecond to encode. */
     private static final int BLOCK_BYTES = 128 << 10;
     private static final int FIRST_BYTES = 4 << 10;
 
@@ -38,10 +38,10 @@ final class JsonItems<T> {
     }
 
     /**
-     * Writes the items with commas between them.
+     * Writes the items, separated by commas.
      *
-     * @param size about how many bytes an item has
-     * @param encoder appends an item; called by several threads
+     * @param size estimates the size of an item in bytes
+     * @param encoder appends an item; called concurrently
      */
     static <T> void write(List<T> items, ToIntFunction<T> size, BiConsumer<T, ByteArraySink> encoder, ByteSink out) {
         new JsonItems<>(items.iterator(), size, encoder, out).write();

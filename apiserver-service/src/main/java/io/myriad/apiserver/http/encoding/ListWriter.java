@@ -24,13 +24,13 @@ import io.myriad.apiserver.storage.ObjectStorage.ListResult;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
 
 /**
- * Writes lists. A protobuf list is assembled from the stored objects after adding up its length; a JSON list or
- * a table is transcoded item by item. None is ever in memory as a whole.
+ * Writes list responses. A protobuf list is assembled from the stored objects after computing its total length; a JSON
+ * list or a Table is transcoded item by item. A large list is never held in memory as a whole.
  */
 final class ListWriter {
-    /** Lists that are surely smaller go out in one piece. */
+    /** Lists known to be smaller than this are buffered rather than streamed. */
     private static final int SMALL_LIST_BYTES = 64 << 10;
-    /** JSON of a protobuf object is about this many times as long. */
+    /** The approximate size of an object in JSON relative to protobuf. */
     private static final int JSON_FACTOR = 3;
     private static final int METADATA_FIELD = 1;
 
@@ -54,7 +54,7 @@ final class ListWriter {
                 resource.kind().kind() + "List");
     }
 
-    /** Writes the list and ends the answer. */
+    /** Writes the list and ends the response. */
     void write(HttpCall call, ServedResource resource, ListResult list, OutputFormat format) {
         call.responseHeaders().set("Content-Type", format.encoding().mediaType());
         boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
@@ -147,7 +147,7 @@ final class ListWriter {
                 + "\",\"metadata\":", out);
         ObjectEncoder.write(listMeta(resource, list, partial), out);
         if (partial && list.items().isEmpty()) {
-            // Go's empty slice that nobody made.
+            // Go serializes a nil slice as null.
             ObjectEncoder.text(",\"items\":null}", out);
         } else {
             ObjectEncoder.text(",\"items\":[", out);
@@ -163,7 +163,7 @@ final class ListWriter {
         out.write('\n');
     }
 
-    /** A list's metadata; lists of custom resources always have a {@code continue}, as Go's maps have it. */
+    /** Returns a list's metadata. Lists of custom resources always have a {@code continue} field, as upstream's do. */
     static ObjectNode listMeta(ServedResource resource, ListResult list, boolean typed) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         boolean custom = resource.form().encoding() == Encoding.JSON && !typed && resource.custom();
@@ -178,7 +178,7 @@ final class ListWriter {
         return metadata;
     }
 
-    /** What stands before the items of a protobuf list, and how long the whole is. */
+    /** The header of a protobuf list and its total length. */
     private final class Layout {
         private final byte[] metadata;
         private final OpenEnvelope envelope;
@@ -204,7 +204,7 @@ final class ListWriter {
         }
     }
 
-    /** A list whose items have to be made first: partial metadata, or another version than the stored one. */
+    /** Writes a list whose items must be converted first, to partial metadata or to another version. */
     private void writeConverted(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
         boolean partial = format.view() == OutputFormat.View.METADATA;
         List<byte[]> items = list.items().stream().map(

@@ -70,14 +70,14 @@ public final class ObjectEncoder {
         }
     }
 
-    /** An object whose stored bytes are served, to read parts of it in place. */
+    /** Returns a view that reads fields in place, for an object whose stored bytes are served. */
     ObjectView view(ServedResource resource, CachedObject object) {
         return resource.form().encoding() == Encoding.PROTOBUF
                 ? ObjectView.of(object.bytes(), resource.type())
                 : ObjectView.of(object.bytes());
     }
 
-    /** Writes an object's metadata alone as JSON. */
+    /** Writes an object as PartialObjectMetadata in JSON. */
     public void partialJson(ServedResource resource, CachedObject object, String version, ByteSink out) {
         if (resource.form().encoding() == Encoding.PROTOBUF) {
             ProtobufToJson.transcode(object.bytes(), 0, object.bytes().length, partialType,
@@ -96,7 +96,7 @@ public final class ObjectEncoder {
         }
     }
 
-    /** The tree of an object's metadata alone. */
+    /** Converts an object to PartialObjectMetadata. */
     public ObjectNode partial(ObjectNode object, String version) {
         ObjectNode tree = tools.jackson.databind.node.JsonNodeFactory.instance.objectNode();
         tree.put("kind", PARTIAL).put("apiVersion", META_GROUP + "/" + version);
@@ -114,7 +114,7 @@ public final class ObjectEncoder {
                 : ProtobufWriter.write(resource.form().decode(object), resource.type());
     }
 
-    /** The protobuf message of an object's metadata alone. */
+    /** Returns an object's PartialObjectMetadata as a protobuf message. */
     public byte[] partialMessage(ServedResource resource, CachedObject object) {
         if (resource.form().encoding() != Encoding.PROTOBUF) {
             return ProtobufWriter.write(partial(resource.form().decode(object), "v1"), partialType);

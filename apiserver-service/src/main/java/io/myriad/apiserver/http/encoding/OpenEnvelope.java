@@ -7,8 +7,8 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
 
 /**
- * The envelope of protobuf messages of one kind, written around a message that is written in between: large ones are not
- * copied for it. Immutable.
+ * The protobuf envelope ({@code runtime.Unknown}) of one kind, written before and after a message so that large
+ * messages are not copied. Immutable.
  */
 public final class OpenEnvelope {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
@@ -16,7 +16,7 @@ public final class OpenEnvelope {
     private static final int API_VERSION_FIELD = 1;
     private static final int KIND_FIELD = 2;
     private static final int RAW_FIELD = 2;
-    /** Content encoding and content type, which are empty. */
+    /** The empty contentEncoding and contentType fields. */
     private static final byte[] TAIL = {(byte) Protobuf.lengthDelimitedTag(3), 0,
             (byte) Protobuf.lengthDelimitedTag(4), 0};
 
@@ -34,19 +34,19 @@ public final class OpenEnvelope {
         this.head = out.toByteArray();
     }
 
-    /** How long a message is with the envelope. */
+    /** Returns the size of a message including the envelope. */
     public long size(long messageLength) {
         return head.length + Protobuf.fieldSize(messageLength) + TAIL.length;
     }
 
-    /** Writes what comes before a message of this length. */
+    /** Writes the part of the envelope before a message of this length. */
     public void begin(long messageLength, ByteSink out) {
         out.write(head, 0, head.length);
         out.write(Protobuf.lengthDelimitedTag(RAW_FIELD));
         Protobuf.varint(messageLength, out);
     }
 
-    /** Writes what comes behind the message. */
+    /** Writes the part of the envelope after the message. */
     public void end(ByteSink out) {
         out.write(TAIL, 0, TAIL.length);
     }

@@ -18,13 +18,13 @@ import io.myriad.apiserver.http.call.StatusTree;
  * The negotiated format of a response.
  *
  * @param encoding the encoding
- * @param view the object itself or what is made of it
- * @param viewVersion the version of {@code meta.k8s.io} of a view
+ * @param view the object itself, its partial metadata, or a Table
+ * @param viewVersion the {@code meta.k8s.io} version of the view
  * @param pretty whether JSON is indented
- * @param list whether metadata was asked for as that of a list
+ * @param list whether PartialObjectMetadataList was requested
  */
 public record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list) {
-    /** Encodings that can be asked for. */
+    /** The supported response encodings. */
     public enum Encoding {
         JSON("application/json"), YAML("application/yaml"), PROTOBUF("application/vnd.kubernetes.protobuf");
 
@@ -39,13 +39,13 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         }
     }
 
-    /** What is made of an object. */
+    /** The representation selected by the {@code as} parameter of the Accept header. */
     public enum View {
         /** The object itself. */
         PLAIN,
-        /** Its metadata alone. */
+        /** PartialObjectMetadata. */
         METADATA,
-        /** Rows of printed columns. */
+        /** A Table of printer columns. */
         TABLE
     }
 
@@ -59,11 +59,11 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
     }
 
     /**
-     * Picks the form of a request's answer.
+     * Negotiates the format of a response.
      *
-     * @param protobuf whether the kind has a protobuf form
-     * @param views whether metadata and tables can be made
-     * @throws StatusException 406 when nothing that is accepted can be made
+     * @param protobuf whether the kind supports protobuf
+     * @param views whether partial metadata and Tables are supported
+     * @throws StatusException 406 if no accepted media type is supported
      */
     public static OutputFormat negotiate(HttpCall call, boolean protobuf, boolean views) {
         Set<Encoding> encodings = protobuf ? ALL : TEXT;
@@ -71,14 +71,14 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         if (format != null) {
             return format;
         }
-        // Upstream finds out in two places, which answer alike but for the details.
+        // Upstream detects this in two places, whose errors differ only in their details.
         throw MediaType.parseAccept(call.header("Accept")).stream().anyMatch(
                 clause -> encodings.stream().anyMatch(encoding -> clause.essence().equals(encoding.mediaType())))
                         ? new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, acceptedTypes(protobuf)))
                         : notAcceptable(protobuf);
     }
 
-    /** Picks the form for a custom resource, of which only the metadata has a protobuf form. */
+    /** Negotiates the format for a custom resource, which supports protobuf only for partial metadata. */
     public static OutputFormat negotiateCustom(HttpCall call) {
         if (call.header("Accept").isEmpty()) {
             return negotiate(call, false, true);
@@ -109,7 +109,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         return clause.essence().equals("*/*") || clause.essence().equals(encoding.mediaType());
     }
 
-    /** The form for an error, which must not fail itself. */
+    /** Negotiates the format of an error response, falling back to JSON. */
     static OutputFormat ofError(HttpCall call) {
         return Objects.requireNonNullElse(find(call, ALL, false), JSON);
     }
@@ -160,7 +160,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         };
     }
 
-    /** People at a terminal or a browser get indented JSON. */
+    /** Whether to indent JSON: if requested with {@code pretty}, or if the client is curl, wget or a browser. */
     private static boolean pretty(HttpCall call) {
         String asked = call.query().text("pretty");
         if (!asked.isEmpty()) {

@@ -29,12 +29,12 @@ public final class Protobuf {
         out.write(value, 0, value.length);
     }
 
-    /** How many bytes {@link #varint} writes. */
+    /** Returns the encoded size of a varint. */
     static int varintSize(long value) {
         return Math.max(1, (64 - Long.numberOfLeadingZeros(value) + 6) / 7);
     }
 
-    /** How many bytes a length-delimited field with a number below 16 takes. */
+    /** Returns the encoded size of a length-delimited field with a number below 16. */
     public static long fieldSize(long length) {
         return 1 + varintSize(length) + length;
     }

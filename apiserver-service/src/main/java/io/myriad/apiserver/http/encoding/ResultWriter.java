@@ -56,7 +56,7 @@ public final class ResultWriter {
         return statusType;
     }
 
-    /** A bookmark as the kind's other objects look: with the fields that JSON always shows. */
+    /** Gives a bookmark the shape of the kind's other objects, with the fields that JSON never omits. */
     public ObjectNode bookmark(ServedResource resource, ObjectNode bookmark, OutputFormat format) {
         if (format.view() == OutputFormat.View.METADATA) {
             return bookmark;
@@ -86,7 +86,7 @@ public final class ResultWriter {
         }
     }
 
-    /** Answers with a failure. */
+    /** Responds with a failure Status. */
     public void writeFailure(HttpCall call, Status status) {
         Status.Details details = status.details();
         if (details != null && details.retryAfterSeconds() > 0) {
@@ -100,7 +100,7 @@ public final class ResultWriter {
         return new OutputFormat(format.encoding(), OutputFormat.View.PLAIN, "v1", format.pretty());
     }
 
-    /** Answers with a tree of a type that has a protobuf form. */
+    /** Responds with a tree of a type that supports protobuf. */
     public void respond(HttpCall call, int code, GroupVersionKind kind, ObjectType type, ObjectNode tree,
             OutputFormat format) {
         byte[] body = format.encoding() == OutputFormat.Encoding.PROTOBUF
@@ -186,13 +186,13 @@ public final class ResultWriter {
         }
     }
 
-    /** The metadata of a table of one object. */
+    /** Returns the list metadata for a Table of one object. */
     public static ObjectNode version(CachedObject object) {
         return JsonNodeFactory.instance.objectNode().put("resourceVersion",
                 Long.toString(object.resourceVersion()));
     }
 
-    /** Answers with a table of objects of a built-in kind that are stored nowhere. */
+    /** Responds with a Table of non-persisted objects of a built-in kind. */
     public void respondTable(HttpCall call, GroupVersionKind kind, List<ObjectNode> objects, OutputFormat format) {
         respondTable(call, 200, columns.of(kind), objects, JsonNodeFactory.instance.objectNode(), format);
     }
@@ -205,12 +205,12 @@ public final class ResultWriter {
         WholeBody.respond(call, code, out.toByteArray(), format);
     }
 
-    /** What of their objects the rows of a table include. */
+    /** Returns the {@code includeObject} parameter of a Table request. */
     public static String included(HttpCall call) {
         return call.query().text("includeObject");
     }
 
-    /** Refuses a value of {@code includeObject} that is none. */
+    /** Rejects an invalid {@code includeObject} parameter. */
     public static void checkTableOptions(HttpCall call, OutputFormat format) {
         String include = included(call);
         if (format.view() == OutputFormat.View.TABLE

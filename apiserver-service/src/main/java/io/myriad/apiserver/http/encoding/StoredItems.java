@@ -18,9 +18,9 @@ import io.myriad.apiserver.storage.CachedObject;
 /** Writes the items of a protobuf list as they are stored. Several threads copy them into the chunks that are sent. */
 final class StoredItems {
     static final int FIELD = 2;
-    /** Adding up so many takes a fraction of a millisecond. */
+    /** The sizes of up to this many items are summed on the calling thread, in a fraction of a millisecond. */
     private static final int FEW = 1_000;
-    /** Copying is faster than sending. */
+    /** Two blocks ahead are enough, because copying is faster than sending. */
     private static final int AHEAD = 2;
 
     private final Iterator<CachedObject> items;
@@ -37,7 +37,7 @@ final class StoredItems {
         return Protobuf.fieldSize(item.bytes().length);
     }
 
-    /** How many bytes the items take in a list. */
+    /** Returns the encoded size of the items in a list. */
     static long size(List<CachedObject> items) {
         BlocksAhead<Long> sum = new BlocksAhead<>();
         sum.add(() -> items.stream().mapToLong(StoredItems::size).sum(),
@@ -45,14 +45,14 @@ final class StoredItems {
         return sum.next();
     }
 
-    /** Writes them as they come, into any sink. */
+    /** Writes the items sequentially into any sink. */
     static void write(List<CachedObject> items, ByteSink out) {
         for (CachedObject item : items) {
             Protobuf.field(FIELD, item.bytes(), out);
         }
     }
 
-    /** Writes the items of a long list. */
+    /** Writes the items of a long list, filling chunks in parallel. */
     static void send(List<CachedObject> items, ChunkedBody body) {
         new StoredItems(items.iterator(), body).send();
     }
@@ -78,7 +78,7 @@ final class StoredItems {
         }
     }
 
-    /** As many items as fit into a chunk, but at least the first one. */
+    /** Takes as many items as fit into a chunk, but at least {@code first}. */
     private List<CachedObject> blockFrom(CachedObject first) {
         List<CachedObject> block = new ArrayList<>();
         long left = FramedChunk.BYTES;

@@ -19,8 +19,8 @@ import io.myriad.apiserver.table.PrinterColumns;
 import io.myriad.apiserver.table.RowCondition;
 
 /**
- * Writes tables as JSON. Each row is written as soon as it is made: its cells are read from the stored object in place,
- * and what it includes of the object is transcoded from there. Thread-safe.
+ * Writes Tables as JSON, row by row. Cells are read from the stored object in place, and the included object is
+ * transcoded from it. Thread-safe.
  */
 public final class TableWriter {
     private final ObjectEncoder encoder;
@@ -32,10 +32,10 @@ public final class TableWriter {
     }
 
     /**
-     * Writes a table of stored objects.
+     * Writes a Table of stored objects.
      *
-     * @param included the value of the parameter {@code includeObject}
-     * @param withColumns whether the columns are described; a watch does that once
+     * @param included the {@code includeObject} parameter
+     * @param withColumns whether to write the column definitions; a watch sends them only once
      */
     public void write(ServedResource resource, List<CachedObject> objects, ObjectNode metadata, String version,
             String included, boolean withColumns, ByteSink out) {
@@ -67,7 +67,7 @@ public final class TableWriter {
             ByteSink out) {
         head(printed, metadata, version, out);
         Instant now = columns.now();
-        // They are few, and all in memory: one block.
+        // The objects are few and already in memory, so a size of 0 puts them into one block.
         JsonItems.write(objects, object -> 0, (object, row) -> writeRow(object, printed, now, version, included, row),
                 out);
         ObjectEncoder.text("]}", out);
@@ -105,7 +105,7 @@ public final class TableWriter {
         return definitions;
     }
 
-    /** Writes a row up to the object that it includes. */
+    /** Writes a row, except for its included object. */
     private static void cells(Columns.Printed printed, ByteArraySink row) {
         ObjectEncoder.text("{\"cells\":[", row);
         List<JsonNode> cells = printed.cells();

@@ -9,7 +9,10 @@ import io.myriad.apiserver.http.call.HttpCall;
 public final class WholeBody {
     private WholeBody() {}
 
-    /** Answers with a body that is compact JSON, or protobuf, as {@code format} says; YAML is made of the JSON. */
+    /**
+     * Responds with a body given as compact JSON or protobuf. It is indented or converted to YAML as {@code format}
+     * requires.
+     */
     public static void respond(HttpCall call, int code, byte[] body, OutputFormat format) {
         byte[] formed = switch (format.encoding()) {
             case JSON -> format.pretty() ? PrettyJson.indent(body) : body;
@@ -20,7 +23,7 @@ public final class WholeBody {
         send(call, code, formed);
     }
 
-    /** Answers with a body as it is, compressed when it is large and the client likes that. */
+    /** Responds with the body unchanged, compressed if it is large and the client accepts gzip. */
     public static void send(HttpCall call, int code, byte[] body) {
         if (body.length > Gzip.THRESHOLD_BYTES && Gzip.accepted(call)) {
             call.responseHeaders().set("Content-Encoding", "gzip").add("Vary", "Accept-Encoding");

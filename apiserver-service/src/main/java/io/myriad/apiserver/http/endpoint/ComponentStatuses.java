@@ -17,7 +17,7 @@ import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 
-/** Serves the old list of the control plane's components; of those only the store can be asked from here. */
+/** Serves the deprecated ComponentStatus API, which reports only on the store. */
 public final class ComponentStatuses {
     private static final String STORE = "etcd-0";
 

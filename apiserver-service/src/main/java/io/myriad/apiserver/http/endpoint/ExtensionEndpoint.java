@@ -28,7 +28,7 @@ import io.myriad.apiserver.http.proxy.ReverseProxy;
 import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
-/** Serves what other servers serve, by passing requests on to them. */
+/** Proxies requests for aggregated APIs to their extension API servers. */
 public final class ExtensionEndpoint {
     private static final String OPENAPI = "/openapi/v3";
 
@@ -45,7 +45,9 @@ public final class ExtensionEndpoint {
         this.metrics = metrics;
     }
 
-    /** Answers if another server has the resource, or the document about it; returns false if none has. */
+    /**
+     * Proxies a request for an aggregated resource or its documents. Returns false if no extension server serves it.
+     */
     boolean serve(HttpCall call, RequestInfo info, User user) {
         Extension extension = info.isResource() ? extensions.get().find(info.group(), info.version()) : ofPath(info);
         if (extension == null) {
@@ -96,7 +98,8 @@ public final class ExtensionEndpoint {
         }
         route.headers().set("Audit-Id", call.responseHeaders().getAll("Audit-Id"));
         if (info.isLongRunning()) {
-            // The extension server limits its own watches. Here they would keep their seats until they end.
+            // Release the seats, which a proxied watch would hold until it ends. The extension server applies its own
+            // limits.
             call.releaseSeats();
         }
         proxy.forward(call, route, (response, exchange) -> {

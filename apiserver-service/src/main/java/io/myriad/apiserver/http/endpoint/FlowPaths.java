@@ -7,7 +7,7 @@ import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 
-/** Shows which requests wait or are served. These paths are not in the index, as upstream's are not. */
+/** Serves the debug dumps of API Priority and Fairness. As upstream, these paths are not listed in the index. */
 public final class FlowPaths implements NonResourcePaths.PathHandler {
     private static final String ROOT = "/debug/api_priority_and_fairness/";
 

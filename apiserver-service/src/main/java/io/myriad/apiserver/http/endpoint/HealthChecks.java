@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * monitoring relies on them.
  */
 public final class HealthChecks {
-    /** Where a check counts. */
+    /** The health endpoints that include a check. */
     public enum Where {
         EVERYWHERE, ONLY_READY, NOT_LIVE
     }
@@ -27,7 +27,7 @@ public final class HealthChecks {
         this.order = List.copyOf(order);
     }
 
-    /** Sets a check; until it is set it fails. */
+    /** Registers a check. A check fails until it is registered. */
     public HealthChecks set(String name, Where where, BooleanSupplier good) {
         if (!order.contains(name)) {
             throw new IllegalArgumentException("unknown check: " + name);
@@ -54,7 +54,7 @@ public final class HealthChecks {
         };
     }
 
-    /** Whether the server takes traffic. */
+    /** Whether all readiness checks pass. */
     public boolean ready() {
         return names("readyz").stream().allMatch(this::passes);
     }

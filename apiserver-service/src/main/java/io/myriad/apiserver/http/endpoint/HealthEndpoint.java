@@ -8,7 +8,7 @@ import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.metrics.HealthMetrics;
 
-/** Serves the health checks as text, as upstream writes it. */
+/** Serves the health endpoints in kube-apiserver's text format. */
 final class HealthEndpoint {
 
     private final HealthChecks checks;
@@ -18,7 +18,7 @@ final class HealthEndpoint {
         this.checks = checks;
     }
 
-    /** Whether the path is one of these. */
+    /** Whether the path is a health endpoint. */
     static boolean serves(String path) {
         for (String root : RequestInfo.HEALTH_PATHS) {
             if (path.equals(root) || path.startsWith(root + "/")) {
@@ -28,7 +28,7 @@ final class HealthEndpoint {
         return false;
     }
 
-    /** What the checks have answered so far. */
+    /** Returns the metrics of the health check results. */
     HealthMetrics metrics() {
         return metrics;
     }

@@ -10,7 +10,7 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.encoding.WholeBody;
 
-/** Serves the discovery document and key set of the service account issuer, with which others verify its tokens. */
+/** Serves the OIDC discovery document and JWKS of the service account issuer. */
 public final class IssuerPaths implements NonResourcePaths.PathHandler {
     private static final String DISCOVERY = "/.well-known/openid-configuration";
     public static final String KEYS = "/openid/v1/jwks";
@@ -19,10 +19,10 @@ public final class IssuerPaths implements NonResourcePaths.PathHandler {
     private final byte[] keys;
 
     /**
-     * @param issuer the issuer that signs
-     * @param keysAt where the key set is published
-     * @param algorithms how tokens are signed
-     * @param keys the key set as JSON
+     * @param issuer the issuer URL
+     * @param keysAt the JWKS URI
+     * @param algorithms the signing algorithms
+     * @param keys the JWKS as JSON
      */
     public IssuerPaths(String issuer, String keysAt, List<String> algorithms, String keys) {
         ObjectNode description = JsonNodeFactory.instance.objectNode().put("issuer", issuer).put("jwks_uri", keysAt);

@@ -17,25 +17,25 @@ import io.myriad.apiserver.storage.ObjectStorage.WatchQuery;
 import io.myriad.apiserver.storage.Selection;
 
 /**
- * The parameters of a list or watch, checked by the rules that need no data.
+ * The validated ListOptions of a list or watch.
  *
- * @param selection which objects
- * @param resourceVersion as sent
- * @param match how it is meant
- * @param limit the most objects, 0 for all
- * @param continueToken where to go on, or empty
- * @param timeoutSeconds when a watch ends, 0 when not sent
- * @param bookmarks whether a watch may send bookmarks
- * @param sendInitialEvents null when not sent
+ * @param selection the namespace and selectors
+ * @param resourceVersion the {@code resourceVersion} parameter
+ * @param match the {@code resourceVersionMatch}
+ * @param limit the maximum number of objects, 0 for all
+ * @param continueToken the continue token, or empty
+ * @param timeoutSeconds the timeout of a watch, 0 if unset
+ * @param bookmarks {@code allowWatchBookmarks}
+ * @param sendInitialEvents null if unset
  */
 record ListParameters(Selection selection, String resourceVersion, VersionMatch match, long limit,
         String continueToken, long timeoutSeconds, boolean bookmarks, @Nullable Boolean sendInitialEvents) {
     /**
-     * Reads and checks the parameters.
+     * Parses and validates the parameters.
      *
-     * @param watch whether they are those of a watch
-     * @param name the object that the path names, or empty
-     * @throws StatusException 400 for malformed ones, 422 for ones that contradict each other
+     * @param watch whether the request is a watch
+     * @param name the object name in the path, or empty
+     * @throws StatusException 400 for malformed parameters, 422 for conflicting ones
      */
     static ListParameters parse(QueryParameters query, ServedResource resource, String namespace, String name,
             boolean watch) {
@@ -49,7 +49,7 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
             fields = named(fields, name);
         }
         if (versions.resourceVersion().equals("0") && !versions.continueToken().isEmpty()) {
-            limit = 0; // version 0 turns paging off for later pages as it does for the first
+            limit = 0; // resourceVersion 0 disables pagination, even with a continue token
         }
         return new ListParameters(new Selection(namespace, labels, fields), versions.resourceVersion(),
                 versions.meant(),
@@ -107,7 +107,7 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
         return FieldSelector.parse(stored.toString());
     }
 
-    /** Kinds with selectable fields of their own say less than the others, and jobs say it in their own way. */
+    /** Returns the error for an unsupported selector field. As upstream, its wording depends on the kind. */
     private static String unknown(String field, ServedResource resource) {
         Set<String> known = resource.selectableFields().keySet();
         if (resource.groupResource().equals("jobs.batch")) {

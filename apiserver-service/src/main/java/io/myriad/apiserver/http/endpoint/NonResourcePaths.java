@@ -45,12 +45,12 @@ public final class NonResourcePaths {
     private final Supplier<String> metrics;
     private final List<PathHandler> others = new ArrayList<>();
 
-    /** Serves further paths. */
+    /** A handler for additional non-resource paths. */
     public interface PathHandler {
-        /** Paths for the index. */
+        /** Returns the paths to list in the index at {@code /}. */
         List<String> paths();
 
-        /** Answers, or returns false when the path is not its business. */
+        /** Serves the request, or returns false if it does not handle the path. */
         boolean serve(HttpCall call);
     }
 
@@ -87,7 +87,7 @@ public final class NonResourcePaths {
             WholeBody.send(call, 200, text.getBytes(StandardCharsets.UTF_8));
             return;
         }
-        // Only the paths of discovery are the same with a slash at their end.
+        // Only discovery paths tolerate a trailing slash.
         discover(call, path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path);
     }
 
@@ -98,7 +98,7 @@ public final class NonResourcePaths {
                 requireRead(call);
                 groups(call, true);
             }
-            // As upstream, which never looks at the method here.
+            // As upstream, this path accepts any method.
             case "/apis" -> groups(call, false);
             case "/version" -> {
                 requireRead(call);
@@ -170,7 +170,7 @@ public final class NonResourcePaths {
         return false;
     }
 
-    /** Answers with a document of one of discovery's kinds, in JSON, YAML or protobuf. */
+    /** Responds with a discovery document in JSON, YAML or protobuf. */
     private void respond(HttpCall call, String kind, ObjectNode document) {
         GroupVersionKind name = new GroupVersionKind("", "v1", kind);
         @Nullable
@@ -183,7 +183,7 @@ public final class NonResourcePaths {
         }
     }
 
-    /** Clients that ask for a newer aggregated form than there is get the plain documents. */
+    /** Negotiates the format. Clients that ask for an unknown aggregated discovery version get the legacy documents. */
     private static OutputFormat discoveryFormat(HttpCall call, boolean protobuf) {
         try {
             return OutputFormat.negotiate(call, protobuf, false);

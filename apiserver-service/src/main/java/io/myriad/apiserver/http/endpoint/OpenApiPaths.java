@@ -26,7 +26,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     private static final String V3 = "/openapi/v3";
     private static final String V2 = "/openapi/v2";
     private static final String JSON = "application/json";
-    /** How clients have come to call the protobuf forms; answers use the first name. */
+    /** The media types that clients use for the protobuf encodings; responses use the first. */
     private static final List<String> PROTOBUF_V2 = protobuf("v2");
     private static final List<String> PROTOBUF_V3 = protobuf("v3");
     private static final String FOREVER = "public, immutable";
@@ -37,9 +37,9 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     private final String started;
 
     /**
-     * @param documents the documents of what is served now
-     * @param extensions the APIs of other servers, whose documents stand in the index too
-     * @param combined the document of all APIs
+     * @param documents supplies the current documents of the local APIs
+     * @param extensions the aggregated APIs, whose documents are also listed in the index
+     * @param combined the v2 document of all APIs
      */
     public OpenApiPaths(Supplier<ApiDocuments> documents, Supplier<Extensions> extensions, CombinedDocument combined,
             InstantSource clock) {
@@ -84,7 +84,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     }
 
     private void second(HttpCall call) {
-        // No proxy may keep one form for another.
+        // Prevent caches from serving one encoding for another.
         call.responseHeaders().add("Vary", "Accept-Encoding").add("Vary", "Accept");
         String accepted = accepted(call, PROTOBUF_V2);
         if (accepted == null) {
@@ -122,7 +122,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         if (hash.equals(document.etag())) {
             call.responseHeaders().set("Cache-Control", FOREVER);
         } else if (!hash.isEmpty() && !call.path().equals(V2)) {
-            // Who keeps documents for ever by their hash must not keep this one by the hash of another.
+            // Redirect a stale hash, because responses for a hash URL are cached as immutable.
             call.responseHeaders().set("Location", call.path() + "?hash=" + document.etag());
             call.respond(301, new byte[0]);
             return;
@@ -139,7 +139,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         return List.of(name + ".v1.0+protobuf", name + "@v1.0+protobuf");
     }
 
-    /** The first that the client names of the forms there are, or null. */
+    /** Returns the first supported media type in the Accept header, or null. */
     private static @Nullable String accepted(HttpCall call, List<String> protobuf) {
         String accept = call.header("Accept");
         if (accept.isEmpty()) {

@@ -67,7 +67,7 @@ public final class ResourceEndpoint {
         this.random = random;
     }
 
-    /** Serves a call about a resource, without a subresource or about {@code status}. */
+    /** Serves a request for a resource or its {@code status} subresource. */
     void serve(HttpCall call, RequestInfo info, User user, ServedResource resource) {
         boolean status = info.subresource().equals("status");
         switch (info.verb()) {
@@ -190,7 +190,7 @@ public final class ResourceEndpoint {
         results.write(call, result, format);
     }
 
-    /** The type of a patch that the resource takes: strategic merge patch needs the tables of built-in kinds. */
+    /** Returns the request's patch type. Strategic merge patch is only supported for built-in kinds. */
     static PatchType patchType(HttpCall call, ServedResource resource) {
         String header = call.header("Content-Type");
         int semicolon = header.indexOf(';');
@@ -204,7 +204,7 @@ public final class ResourceEndpoint {
         }
         String message = "the body of the request was in an unknown format - accepted media types include: "
                 + accepted.stream().map(PatchType::mediaType).collect(Collectors.joining(", "));
-        // Upstream rejects the type in another place for custom resources, without details.
+        // For custom resources, upstream's error comes from another place and has no details.
         throw new StatusException(resource.custom()
                 ? Status.of(StatusReason.UNSUPPORTED_MEDIA_TYPE, message)
                 : StatusTree.general(StatusReason.UNSUPPORTED_MEDIA_TYPE, message));

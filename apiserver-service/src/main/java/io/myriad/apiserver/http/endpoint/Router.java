@@ -21,7 +21,7 @@ import io.myriad.apiserver.registry.ServedResource;
 /** Finds the endpoint that serves a request. */
 public final class Router {
     private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
-    /** The subresource whose paths go on: what follows is for the object behind it. */
+    /** The only subresource that takes a further path, which is forwarded to the backend. */
     private static final String PROXY = "proxy";
 
     private final ResourceCatalog catalog;
@@ -56,7 +56,7 @@ public final class Router {
             return;
         }
         if (resource == null) {
-            // As upstream, where only the servers of built-in groups answer with a Status.
+            // As upstream, only built-in groups return a Status for a 404.
             if (!state.isBuiltin(info.group())) {
                 PlainText.notFound(call);
                 return;
@@ -120,7 +120,7 @@ public final class Router {
         }
     }
 
-    /** Refuses a path that is none of the resource's: with a namespace where it has none, or without where it has. */
+    /** Rejects a path that does not fit the resource, such as one with a namespace for a cluster-scoped resource. */
     private static void requireFit(Resource resource, RequestInfo info) {
         if (!info.rest().isEmpty() && !info.subresource().equals(PROXY)) {
             throw StatusTree.notFound();

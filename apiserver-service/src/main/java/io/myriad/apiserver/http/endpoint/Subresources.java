@@ -48,7 +48,7 @@ import io.myriad.apiserver.storage.CachedObject;
 public final class Subresources implements SubresourceEndpoint {
     private static final GroupVersionResource BUDGETS = new GroupVersionResource("policy", "v1",
             "poddisruptionbudgets");
-    /** Evictions may come in the version from before it was stable. */
+    /** Evictions are also accepted in their former beta version. */
     private static final Set<String> EVICTION_VERSIONS = Set.of("policy/v1", "policy/v1beta1");
 
     private final Schema schema;
@@ -103,7 +103,7 @@ public final class Subresources implements SubresourceEndpoint {
         }
     }
 
-    /** WebSockets begin with a GET, but who runs something in a pod needs the right to create. */
+    /** Requires the {@code create} verb for streaming into a pod, although a WebSocket upgrade is a GET. */
     private void requireCreate(RequestInfo info, User user) {
         Authorizer.Decision decision = authorizer.authorize(info.attributes(user).withVerb("create"));
         if (!decision.allowed()) {
@@ -129,7 +129,7 @@ public final class Subresources implements SubresourceEndpoint {
     private ScaleResource scaleOf(ServedResource resource) {
         ObjectType type = type(new GroupVersionKind("autoscaling", "v1", "Scale"));
         CustomKind custom = resource.customKind();
-        // A definition may change, so nothing is kept of its resources.
+        // Not cached for custom resources, because their CRD may change.
         return custom != null
                 ? new ScaleResource(registry, resource, type, custom.scalePaths())
                 : scales.computeIfAbsent(resource.name(),
@@ -156,7 +156,9 @@ public final class Subresources implements SubresourceEndpoint {
         results.write(call, new Result.Tree(201, subresource.kind(), type(subresource.kind()), body, null), format);
     }
 
-    /** Binds a pod; {@code name} is empty where the Binding alone says which. */
+    /**
+     * Binds a pod. {@code name} is empty for the legacy {@code bindings} resource, where only the body names the pod.
+     */
     void bind(HttpCall call, RequestInfo info, User user, ServedResource pods, String name) {
         OutputFormat format = OutputFormat.negotiate(call, true, false);
         Warnings warnings = call.warnings();
@@ -186,7 +188,7 @@ public final class Subresources implements SubresourceEndpoint {
         results.write(call, result, format);
     }
 
-    /** Reads or writes a part of an object. */
+    /** Serves get, update and patch of a subresource. */
     private void part(HttpCall call, RequestInfo info, User user, ServedResource resource, ObjectPart part) {
         PatchType type = info.verb().equals("patch")
                 ? ResourceEndpoint.patchType(call, resource)

@@ -14,13 +14,13 @@ import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 
 /**
- * What a list or watch says about versions: which one it wants, and where it goes on.
+ * The resource version and pagination parameters of a list or watch.
  *
- * @param watch whether the query asks for a watch
- * @param resourceVersion as sent
- * @param match how it is meant, as sent; of a watch that says nothing, the default
- * @param continueToken where a list goes on, or empty
- * @param initialEvents whether a watch begins with what there is, or null
+ * @param watch whether the request is a watch
+ * @param resourceVersion the {@code resourceVersion} parameter
+ * @param match the {@code resourceVersionMatch} parameter, defaulted for a watch
+ * @param continueToken the continue token, or empty
+ * @param initialEvents {@code sendInitialEvents}, or null if unset
  */
 record VersionParameters(boolean watch, String resourceVersion, String match, String continueToken,
         @Nullable Boolean initialEvents) {
@@ -38,7 +38,7 @@ record VersionParameters(boolean watch, String resourceVersion, String match, St
         return new VersionParameters(watch, resourceVersion, match, query.text("continue"), initialEvents);
     }
 
-    /** Whether the text names a version: empty and 0 stand for any. */
+    /** Whether this is a specific resource version, that is, neither empty nor 0. */
     private static boolean isOne(String resourceVersion) {
         return !resourceVersion.isEmpty() && !resourceVersion.equals("0");
     }
@@ -51,7 +51,10 @@ record VersionParameters(boolean watch, String resourceVersion, String match, St
         };
     }
 
-    /** Throws 422 for what contradicts itself, and 400 for a continue token that is none or comes with a version of its own. */
+    /**
+     * Throws 422 for conflicting parameters, and 400 for a continue token that is invalid or sent with a resource
+     * version.
+     */
     void check() {
         List<FieldError> errors = watch ? watchErrors() : listErrors();
         if (!errors.isEmpty()) {

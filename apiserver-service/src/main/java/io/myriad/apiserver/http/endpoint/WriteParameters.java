@@ -31,11 +31,11 @@ final class WriteParameters {
     private WriteParameters() {}
 
     /**
-     * The write that a call asks for.
+     * Parses the options of a write.
      *
-     * @param options the kind of options as errors name it, such as {@code CreateOptions}
-     * @param apply whether it is a server-side apply, which must name its manager
-     * @throws StatusException 422 for values that are not permitted
+     * @param options the options kind for error messages, such as {@code CreateOptions}
+     * @param apply whether it is a server-side apply, which requires a field manager
+     * @throws StatusException 422 for invalid values
      */
     static WriteRequest parse(HttpCall call, RequestInfo info, User user, String options, boolean apply,
             WarningRecorder warnings) {
@@ -83,9 +83,9 @@ final class WriteParameters {
     }
 
     /**
-     * How something is to be deleted: as the body says, or the query when there is none.
+     * Parses the DeleteOptions from the body or, if there is none, from the query.
      *
-     * @param body the DeleteOptions sent, or null
+     * @param body the DeleteOptions in the body, or null
      */
     static DeleteOptions delete(QueryParameters query, @Nullable ObjectNode body) {
         DeleteOptions options;

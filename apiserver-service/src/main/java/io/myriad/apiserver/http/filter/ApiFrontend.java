@@ -47,14 +47,14 @@ public final class ApiFrontend implements CallHandler {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE");
 
     /**
-     * What decides about requests.
+     * The authentication and authorization filters.
      *
-     * @param authenticator tells who sends a request
+     * @param authenticator authenticates requests
      * @param certificates verifies client certificates for it
-     * @param frontProxy the proxy that names users in headers, or null
-     * @param impersonation lets users act as others
-     * @param credentials removes the headers that these have read
-     * @param authorizer decides what they may do
+     * @param frontProxy the request header authenticator, or null
+     * @param impersonation authorizes impersonation
+     * @param credentials removes credential headers after authentication
+     * @param authorizer authorizes requests
      */
     public record Guards(Authenticator authenticator, ClientCertificates certificates, @Nullable FrontProxy frontProxy,
             Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
@@ -128,7 +128,7 @@ public final class ApiFrontend implements CallHandler {
         return authenticated(head).name();
     }
 
-    /** Whatever an interrupted request ends with, its client hears that the time was up. */
+    /** Serves a request under its deadline. Any failure after the deadline is reported as a timeout. */
     private void serveInTime(HttpCall call, RequestInfo info) {
         if (info.isLongRunning()) {
             serve(call, info);
@@ -161,7 +161,7 @@ public final class ApiFrontend implements CallHandler {
                         : sent;
     }
 
-    /** A random UUID that only has to be unique: {@link UUID#randomUUID} reads from the system. */
+    /** Returns a random UUID. It need not be secure, so this avoids the system call of {@link UUID#randomUUID}. */
     private static String newAuditId() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         return new UUID(random.nextLong() & ~0xf000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE).toString();
@@ -203,7 +203,7 @@ public final class ApiFrontend implements CallHandler {
                 new Status.Details("", "", "", "", List.of(), 1)));
     }
 
-    /** Who sends the request, once that is recorded. */
+    /** Authenticates the request and starts its audit record, also if authentication fails. */
     private User audited(HttpCall call, RequestInfo info) {
         if (auditor == null) {
             return authenticated(call);
@@ -236,7 +236,7 @@ public final class ApiFrontend implements CallHandler {
         User user = guards.authenticator().authenticate(new Authenticator.Credentials(
                 verified ? call.peerCertificates() : List.of(), token == null || token.isEmpty() ? null : token,
                 call.path()));
-        // A certificate that nobody vouches for is a wrong credential, not none.
+        // An untrusted certificate is an invalid credential, so the request is not anonymous.
         boolean unknownCertificate = !verified && !call.peerCertificates().isEmpty();
         if (user == null || unknownCertificate && user.equals(User.ANONYMOUS)) {
             throw new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
@@ -244,7 +244,7 @@ public final class ApiFrontend implements CallHandler {
         return user;
     }
 
-    /** Whom the request acts as: the user that its headers name, or else its sender. */
+    /** Returns the effective user: the impersonated one if there are impersonation headers, otherwise the sender. */
     private User actor(HttpCall call, RequestInfo info, User sender) {
         User wanted = ImpersonationHeaders.read(call);
         if (wanted == null) {
@@ -270,7 +270,7 @@ public final class ApiFrontend implements CallHandler {
         }
     }
 
-    /** A line for requests that failed on our side or took long; the query is left out, it may carry secrets. */
+    /** Logs requests that were slow or failed with a server error. The query is omitted, as it may contain secrets. */
     private void report(HttpCall call, RequestInfo info) {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - call.startNanos());
         int level = verbosity.level();

@@ -31,13 +31,13 @@ public final class ClientCertificates {
     private static final long REMEMBERED_MILLIS = 60_000;
 
     private record Result(boolean good, long atMillis) {
-        /** Not after the clock was set back either: it was wrong when the result was found. */
+        /** Whether the cached result is still valid. It is not if the clock has been set back since. */
         boolean counts(long nowMillis) {
             return nowMillis >= atMillis && nowMillis - atMillis < REMEMBERED_MILLIS;
         }
     }
 
-    /** Whom these authorities vouch for; other authorities begin anew. */
+    /** A set of CAs with its cached verification results, which are discarded when the CAs change. */
     private record Trust(List<X509Certificate> authorities, Set<TrustAnchor> anchors,
             Map<X509Certificate, Result> remembered) {
         static Trust in(List<X509Certificate> authorities) {
@@ -50,14 +50,14 @@ public final class ClientCertificates {
     private final InstantSource clock;
     private volatile Trust trust;
 
-    /** @param authorities those that count now */
+    /** @param authorities supplies the current client CAs */
     public ClientCertificates(Supplier<List<X509Certificate>> authorities, InstantSource clock) {
         this.authorities = authorities;
         this.clock = clock;
         this.trust = Trust.in(authorities.get());
     }
 
-    @SuppressWarnings("ReferenceEquality") // The list is another one after each change of the file.
+    @SuppressWarnings("ReferenceEquality") // The list is a new instance after each reload of the CA file.
     private Trust trust() {
         List<X509Certificate> now = authorities.get();
         Trust known = trust;
@@ -68,7 +68,7 @@ public final class ClientCertificates {
         return known;
     }
 
-    /** Whether the chain, leaf first, leads to an authority and is valid now. */
+    /** Whether the chain, leaf first, is currently valid and issued by one of the CAs. */
     boolean verify(List<X509Certificate> chain) {
         Trust current = trust();
         if (chain.isEmpty() || current.anchors.isEmpty()) {
@@ -88,7 +88,7 @@ public final class ClientCertificates {
         return good;
     }
 
-    /** An authority that names purposes may not certify others. */
+    /** Whether the extended key usage allows client authentication. This also applies to CA certificates. */
     private static boolean isForClients(X509Certificate certificate) throws CertificateParsingException {
         List<String> purposes = certificate.getExtendedKeyUsage();
         return purposes == null || purposes.contains(CLIENT_AUTH) || purposes.contains(ANY_PURPOSE);

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.http.call.WebSocketHandshake;
 
 /**
- * Removes the headers that say who a client is or wants to be: credentials, those of a front proxy, and impersonation.
- * This happens once, right after authentication, so that no handler can forward them to a backend.
+ * Removes the identity headers of a request: credentials, front proxy headers, and impersonation headers. This happens
+ * once, right after authentication, so that no handler can forward them to a backend.
  */
 public final class CredentialHeaders {
     private static final List<String> NAMES = List.of("Authorization", "X-Remote-User", "X-Remote-Uid",
@@ -23,7 +23,7 @@ public final class CredentialHeaders {
     private final List<String> names;
     private final List<String> prefixes;
 
-    /** @param proxy the front proxy, whose headers are removed beside the standard ones, or null */
+    /** @param proxy the front proxy, whose headers are removed in addition to the standard ones, or null */
     public CredentialHeaders(@Nullable RequestHeaderConfig proxy) {
         this.names = proxy == null
                 ? NAMES

@@ -37,7 +37,7 @@ public final class FrontProxy {
         this.extraPrefixes = extraPrefixes.stream().map(prefix -> prefix.toLowerCase(Locale.ROOT)).toList();
     }
 
-    /** The user that the headers name, or null when there is none or the connection is not the proxy's. */
+    /** Returns the user from the headers; null if they name none or the client is not the trusted proxy. */
     @Nullable
     User user(HttpCall call) {
         String name = first(call, userHeaders);
@@ -78,12 +78,12 @@ public final class FrontProxy {
         return "";
     }
 
-    /** The texts in all headers of a name. */
+    /** Returns the decoded values of all headers with this name. */
     static List<String> all(HttpCall call, String header) {
         return call.headers().getAll(header).stream().map(HeaderValues::decode).toList();
     }
 
-    /** What headers with one of these prefixes, in lower case, say of a user. */
+    /** Returns the user's extras from the headers with one of these lower-case prefixes. */
     static Map<String, List<String>> extra(HttpCall call, List<String> prefixes) {
         Map<String, List<String>> extra = new LinkedHashMap<>();
         for (Map.Entry<String, String> header : call.headers()) {

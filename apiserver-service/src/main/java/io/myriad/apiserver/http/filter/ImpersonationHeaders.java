@@ -19,9 +19,9 @@ final class ImpersonationHeaders {
     private ImpersonationHeaders() {}
 
     /**
-     * What the headers say of the other user, or null if there are none.
+     * Returns the user to impersonate, or null if there are no impersonation headers.
      *
-     * @throws StatusException 400 if they do not name the user
+     * @throws StatusException 400 if there are some but {@code Impersonate-User} is missing
      */
     static @Nullable User read(HttpCall call) {
         if (!isSent(call)) {

@@ -31,12 +31,12 @@ import io.myriad.metrics.MetricsText;
 
 /** Request metrics with the names and labels of kube-apiserver, so that its dashboards and alerts work unchanged. */
 public final class MeterRequestMetrics implements RequestMetrics {
-    /** The bounds of upstream's request duration histogram, in milliseconds. */
+    /** The buckets of upstream's request duration histogram. */
     private static final Duration[] DURATIONS = millis(5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000,
             3000, 4000, 5000, 6000, 8000, 10000, 15000, 20000, 30000, 45000, 60000);
-    /** Those of the histogram from which service levels are calculated. */
+    /** The buckets of the SLI duration histogram. */
     private static final Duration[] SERVICE_DURATIONS = Arrays.copyOfRange(DURATIONS, 2, DURATIONS.length);
-    /** From those that have ended to a year. */
+    /** The buckets of the client certificate expiration histogram, from already expired to one year. */
     private static final double[] CERTIFICATE_SECONDS = {MetricsText.ZERO_BOUND, 1800, 3600, 7200, 21_600, 43_200,
             86_400, 172_800, 345_600,
             604_800, 2_592_000, 7_776_000, 15_552_000, 31_104_000};
@@ -47,14 +47,14 @@ public final class MeterRequestMetrics implements RequestMetrics {
             int code) {
         Tags tags() {
             Tags tags = MeterRequestMetrics.tags(verb, resource, subresource, scope);
-            // Upstream counts health checks for no component.
+            // Upstream's component label is empty for health checks.
             return subresource.startsWith("/") ? tags.and("component", "") : tags;
         }
     }
 
     /**
-     * @param service the duration without waits in queues and for webhooks; null for dry runs
-     * @param sizes the lengths of answers; null for writes
+     * @param service the SLI duration, which excludes queue and webhook waits; null for dry runs
+     * @param sizes the response sizes; null for writes
      */
     private record Meters(Timer duration, @Nullable Timer service, @Nullable DistributionSummary sizes,
             Counter total) {}
@@ -69,7 +69,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
     private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
     private final Map<Key, Counter> terminations = new ConcurrentHashMap<>();
     private final Map<String, Counter> dropped = new ConcurrentHashMap<>();
-    /** Requested APIs that will be removed, each with its group and resource. */
+    /** The deprecated APIs that have been requested, each with its group resource. */
     private final Map<Tags, String> deprecated = new ConcurrentHashMap<>();
 
     public MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
@@ -85,7 +85,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
         catalog.onDeletion(this::forget);
     }
 
-    /** Removes all series of a deleted custom resource, those of its watches, cache and conversions too. */
+    /** Removes all series of a deleted custom resource, including those of its watches, cache and conversions. */
     private void forget(String groupResource) {
         for (Meter meter : registry.getMeters()) {
             Meter.Id id = meter.getId();
@@ -113,7 +113,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
                 resource.resource(), "subresource", subresource, "scope", scope, "component", "apiserver");
     }
 
-    /** A gauge of requests that go on as long as the client likes. */
+    /** Registers a gauge of long-running requests. */
     static AtomicInteger running(MeterRegistry registry, String verb, GroupVersionResource resource,
             String subresource, String scope) {
         AtomicInteger number = new AtomicInteger();
@@ -144,7 +144,9 @@ public final class MeterRequestMetrics implements RequestMetrics {
         };
     }
 
-    /** Watches go on when their handler has returned: {@link WatchMetrics} counts them. */
+    /**
+     * Returns the in-flight gauge of a request. Watches outlive their handler and are counted by {@link WatchMetrics}.
+     */
     private AtomicInteger inFlight(HttpCall call, RequestInfo info) {
         if (info.isLongRunning() && !info.verb().equals("watch")) {
             return connections.computeIfAbsent(key(call, info, 0),
@@ -194,7 +196,10 @@ public final class MeterRequestMetrics implements RequestMetrics {
         };
     }
 
-    /** What a client cannot invent, or null: names of resources that are not served would make endless series. */
+    /**
+     * Returns the served resource of a request, or null. Other names are not used as labels, to bound their
+     * cardinality.
+     */
     private @Nullable Resource resource(RequestInfo info) {
         GroupVersionResource name = new GroupVersionResource(info.group(), info.version(), info.resource());
         ResourceCatalog.State state = catalog.state();
@@ -222,7 +227,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
                         .register(registry));
     }
 
-    /** Tells who will have to change something before the next upgrade. */
+    /** Sets the metric {@code apiserver_requested_deprecated_apis} if the resource is deprecated. */
     private void reportDeprecation(Key key) {
         GroupVersionResource name = key.resource;
         ServedResource served = catalog.state().served(name);

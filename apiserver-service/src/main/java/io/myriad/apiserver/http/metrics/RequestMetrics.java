@@ -5,14 +5,14 @@ import java.security.cert.X509Certificate;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 
-/** Counts requests. */
+/** Records request metrics. */
 public interface RequestMetrics {
-    /** A request begins; the result is called when its handler has returned. */
+    /** Records the start of a request. Run the result when its handler has returned. */
     Runnable started(HttpCall call, RequestInfo info);
 
-    /** Somebody was recognized by this certificate. */
+    /** Records the remaining lifetime of a client certificate that authenticated a request. */
     void identified(X509Certificate certificate);
 
-    /** A request was given up to protect the server: 429 if there are too many, 504 if it took too long. */
+    /** Records a request that the server terminated in self-defense: 429 for overload, 504 for a timeout. */
     void terminated(HttpCall call, RequestInfo info, int code);
 }

@@ -16,9 +16,9 @@ import io.micrometer.core.instrument.Timer;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.registry.ResourceCatalog;
 
-/** Counts watches and what they send, with the names, labels and buckets of kube-apiserver. Thread-safe. */
+/** Metrics of watches and their events, with the names, labels and buckets of kube-apiserver. Thread-safe. */
 public final class WatchMetrics {
-    /** From 1 KiB, twice as much each time. */
+    /** Exponential buckets, doubling from 1 KiB. */
     private static final double[] SIZES = IntStream.range(0, 8).mapToDouble(i -> 1024 << i).toArray();
     private static final Duration[] INITIAL = DoubleStream.of(0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5,
             6, 8, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300)
@@ -27,12 +27,11 @@ public final class WatchMetrics {
     private record Key(GroupVersionResource resource, String scope) {}
 
     /**
-     * What is counted of the watches of a resource that have the same scope. A watch gets it when it begins, so that
-     * its events look nothing up.
+     * The meters for watches of one resource and scope. A watch looks them up once, not per event.
      *
-     * @param running how many there are
-     * @param eventBytes the lengths of events
-     * @param initial how long it takes to send the objects that exist to those who ask for them
+     * @param running the number of active watches
+     * @param eventBytes the event sizes
+     * @param initial the time to send the initial events of a watch list
      */
     public record Counted(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
 

@@ -5,11 +5,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory for request bodies that are being received, or wait. A user may use as much as is left for all others: a single
- * one at most half, two of them a third each, so that there is always some for the next. Thread-safe.
+ * The memory budget for request bodies that are being received or are queued. A user may use at most as much as remains
+ * free: one user half, two users a third each, so that some is always left for the next. Thread-safe.
  */
 public final class BodyBudget {
-    /** Who has not been asked for a name yet. */
+    /** The user name for requests that have not been authenticated yet. */
     public static final String UNKNOWN = "";
 
     private final long max;
@@ -20,7 +20,7 @@ public final class BodyBudget {
         this.max = max;
     }
 
-    /** Takes memory for a caller; false when it may have no more. What was taken is to be given back. */
+    /** Reserves memory for a user, which must be released later. Returns false if the user's share is exhausted. */
     public boolean take(String caller, int bytes) {
         if (bytes == 0) {
             return true;
@@ -40,7 +40,7 @@ public final class BodyBudget {
         }
     }
 
-    /** What all callers hold together. */
+    /** Returns the memory reserved by all users. */
     public long taken() {
         return taken.get();
     }

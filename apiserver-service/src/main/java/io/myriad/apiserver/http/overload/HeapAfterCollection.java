@@ -11,9 +11,9 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * How full the heap is without garbage. The least of the last few seconds counts: what is allocated while a collection runs
- * is left by it, garbage or not, and fills a small heap now and then. Known after a collection, and forgotten soon: a heap
- * that needs no collection has room, whatever the last one left.
+ * Measures heap usage after garbage collection. It reports the minimum of the last few seconds, because memory
+ * allocated during a concurrent collection survives it and can briefly fill a small heap. A measurement expires soon: a
+ * heap that needs no collection has free space, whatever the last one left.
  */
 public final class HeapAfterCollection {
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -27,10 +27,8 @@ public final class HeapAfterCollection {
     private long collectedNanos;
 
     /**
-     * Reads the state of a heap.
-     *
-     * @param collectionCount how many collections have ended
-     * @param percentLeft what the last one has left, as a part of the heap
+     * @param collectionCount the number of completed collections
+     * @param percentLeft the heap usage after the last collection, in percent
      */
     HeapAfterCollection(LongSupplier nanoTime, LongSupplier collectionCount, IntSupplier percentLeft) {
         this.nanoTime = nanoTime;
@@ -39,7 +37,7 @@ public final class HeapAfterCollection {
         this.collectedNanos = nanoTime.getAsLong() - VALID_NANOS;
     }
 
-    /** The heap of this process. */
+    /** Returns an instance that measures this JVM's heap. */
     public static HeapAfterCollection ofProcess() {
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -58,7 +56,7 @@ public final class HeapAfterCollection {
         return (int) (used * 100 / Runtime.getRuntime().maxMemory());
     }
 
-    /** Takes a sample, and returns the least of the last ones. */
+    /** Takes a sample and returns the minimum of the recent ones. */
     public int samplePercent() {
         percents.add(latest());
         return (int) percents.get();

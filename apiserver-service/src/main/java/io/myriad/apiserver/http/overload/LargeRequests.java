@@ -9,16 +9,16 @@ import java.util.concurrent.TimeUnit;
  * several times the memory of its text. Requests over the limit wait, including those of administrators. Thread-safe.
  */
 public final class LargeRequests {
-    /** Bodies up to this size are not counted: the number of requests bounds them. */
+    /** Bodies up to this size are not counted, since the limit on in-flight requests bounds their total. */
     static final int SMALL_BYTES = 8 << 10;
-    /** What is made of a body, as a multiple of it. */
+    /** The memory needed to process a body, as a multiple of its size. */
     private static final int FACTOR = 10;
 
     private final int kibibytes;
     private final Semaphore free;
     private final Duration patience;
 
-    /** @param bytes how much may be in use */
+    /** @param bytes the total memory budget */
     public LargeRequests(long bytes, Duration patience) {
         this.kibibytes = (int) Math.clamp(bytes >> 10, 1, Integer.MAX_VALUE);
         this.free = new Semaphore(kibibytes, true);
@@ -26,9 +26,9 @@ public final class LargeRequests {
     }
 
     /**
-     * Takes what a request with such a body needs; the largest one has everything to itself, if need be. May wait.
+     * Reserves memory for processing a body, waiting if necessary. A body larger than the budget runs alone.
      *
-     * @return what is to be given back, or -1 when there was none for too long
+     * @return the amount to release later, or -1 on timeout
      */
     public int take(int bodyBytes) {
         if (bodyBytes <= SMALL_BYTES) {

@@ -1,17 +1,17 @@
 package io.myriad.apiserver.http.overload;
 
 /**
- * How loaded a server is, or may be.
+ * A measurement of the server's load, or a threshold for it.
  *
- * @param buffersPercent bytes in flight, those of requests and answers, as a part of the memory for them
+ * @param buffersPercent the memory used by request and response buffers, as a percentage of its limit
  * @param queueMillis how long a request waits for a thread
- * @param lagMillis how long an event loop takes to turn to a connection
- * @param heapPercent what garbage collections leave in the heap, as a part of it
+ * @param lagMillis the event loop lag
+ * @param heapPercent the heap usage after garbage collection, in percent
  */
 public record Load(int buffersPercent, long queueMillis, long lagMillis, int heapPercent) {
     static final Load NONE = new Load(0, 0, 0, 0);
 
-    /** Whether any of the figures is above that of a threshold. */
+    /** Whether any measurement exceeds its threshold. */
     boolean exceeds(Load threshold) {
         return buffersPercent > threshold.buffersPercent || queueMillis > threshold.queueMillis
                 || lagMillis > threshold.lagMillis || heapPercent > threshold.heapPercent;

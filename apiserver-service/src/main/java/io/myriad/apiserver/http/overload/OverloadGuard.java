@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
 import io.myriad.apiserver.isolation.Isolated;
 
 /**
- * Measures the load of the server, and keeps it from falling: above one threshold requests are refused, above a higher
- * one connections are closed too, some each time. Thread-safe.
+ * Load shedding: above one threshold requests are rejected, and above a higher one some connections are closed on each
+ * measurement. Thread-safe.
  */
 public final class OverloadGuard implements AutoCloseable {
-    /** From here on requests get status 429. */
+    /** The threshold above which requests are rejected with 429. */
     static final Load REFUSING = new Load(60, 2_000, 1_000, 92);
-    /** From here on connections are closed, and no new ones accepted. */
+    /** The threshold above which connections are closed and new ones are refused. */
     static final Load CLOSING = new Load(80, 10_000, 5_000, 97);
     private static final long INTERVAL_MILLIS = 500;
     private static final Logger log = LoggerFactory.getLogger(OverloadGuard.class);
@@ -29,13 +29,13 @@ public final class OverloadGuard implements AutoCloseable {
     private volatile Load load = Load.NONE;
 
     /**
-     * Begins to measure.
+     * Starts measuring periodically.
      *
      * @param buffersPercent see {@link Load}
-     * @param queue where requests wait for a thread
-     * @param loops the event loops
+     * @param queue the queueing delay of the request threads
+     * @param loops the queueing delay of each event loop
      * @param heapPercent see {@link Load}
-     * @param closing told each time whether there is too much load for the connections that there are
+     * @param closing called after each measurement with whether connections must be shed
      */
     public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops,
             IntSupplier heapPercent,
@@ -65,7 +65,7 @@ public final class OverloadGuard implements AutoCloseable {
         return load;
     }
 
-    /** Whether requests are refused, but for those that are always served. */
+    /** Whether requests are currently rejected, except for exempt and leader election requests. */
     boolean refuses() {
         return load.exceeds(REFUSING);
     }

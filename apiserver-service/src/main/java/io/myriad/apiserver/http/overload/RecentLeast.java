@@ -2,12 +2,12 @@ package io.myriad.apiserver.http.overload;
 
 import java.util.Arrays;
 
-/** The least of the last few measurements: what passes soon leaves no trace in it. Thread-safe. */
+/** The minimum over a sliding window of measurements, which ignores short spikes. Thread-safe. */
 final class RecentLeast {
     private final long[] values;
     private int next;
 
-    /** @param number how many measurements count; those that are missing are 0 */
+    /** @param number the window size; measurements not taken yet count as 0 */
     RecentLeast(int number) {
         this.values = new long[number];
     }

@@ -13,14 +13,14 @@ import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
 
 /**
- * Takes seats for requests, as many as they are expected to cost, and rejects those that get none. Watches keep theirs
- * until they have sent their initial events; requests that reach into containers need none.
+ * The flow control filter: acquires seats for a request according to its estimated cost, and rejects it if it gets
+ * none. Watches hold their seats until they have sent their initial events; other long-running requests need none.
  *
- * <p>A request that waits is a parked virtual thread with its body. The queues of its priority level limit how many there
- * are, and a budget what their bodies take.
+ * <p>A queued request is a parked virtual thread with its body. The queues of its priority level limit the number of
+ * such requests, and a memory budget limits the size of their bodies.
  */
 public final class RequestLimits {
-    /** How many objects a client gets for one seat. */
+    /** The number of listed objects per seat in the work estimate. */
     private static final int OBJECTS_PER_SEAT = 100;
     private static final int MOST_SEATS = 10;
 
@@ -31,10 +31,10 @@ public final class RequestLimits {
     private final OverloadGuard overload;
 
     /**
-     * @param objects how many objects a list without a selector has, as far as that is known at once
-     * @param waitingBodies memory for the bodies of requests that wait
-     * @param patience how long a request waits at most
-     * @param overload says when the server has too much to do for any request
+     * @param objects estimates the number of objects in a list without selectors, without blocking
+     * @param waitingBodies the memory budget for the bodies of queued requests
+     * @param patience the maximum time a request is queued
+     * @param overload reports when the server is overloaded
      */
     public RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
             Duration patience, OverloadGuard overload) {
@@ -45,7 +45,7 @@ public final class RequestLimits {
         this.overload = overload;
     }
 
-    /** Gives the call its seats. Answers it and returns false if there are none. May wait. */
+    /** Acquires the request's seats, waiting if necessary. If it gets none, responds with 429 and returns false. */
     public boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request) {
         if (info.isLongRunning() && !info.verb().equals("watch")) {
             return true;
@@ -85,10 +85,10 @@ public final class RequestLimits {
         }
     }
 
-    /** What a request is expected to cost. */
+    /** Returns the work estimate of a request, in seats. */
     private int seats(HttpCall call, RequestInfo info) {
         boolean lists = info.verb().equals("list") || info.verb().equals("watch") && sendsObjects(call);
-        // A field selector has an index, and selects few objects: the pods of a node.
+        // A field selector is assumed to use an index and to match few objects, such as the pods of one node.
         if (!lists || !info.name().isEmpty() || !info.fieldSelector().isEmpty()) {
             return 1;
         }
@@ -96,7 +96,7 @@ public final class RequestLimits {
         return (int) Math.clamp(Math.ceilDiv(listed, OBJECTS_PER_SEAT), 1, MOST_SEATS);
     }
 
-    /** Whether a watch begins with all objects. */
+    /** Whether a watch starts with initial events for all objects. */
     private static boolean sendsObjects(HttpCall call) {
         String version = call.query().text("resourceVersion");
         return version.isEmpty() || version.equals("0") || call.query().flag("sendInitialEvents");

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long tasks wait for an executor, by sending it one now and then. The least of the last few delays counts:
- * a pause delays some tasks and not the next, while under too much load each one waits. Thread-safe.
+ * Measures the queueing delay of an executor by periodically submitting a probe task. It reports the minimum of the
+ * recent samples: a pause delays only some probes, whereas overload delays all of them. Thread-safe.
  */
 public final class StandingDelay {
     private static final int SAMPLES = 5;

@@ -12,9 +12,9 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 import io.myriad.apiserver.http.call.QueryParameters;
 
-/** What a client wants of a connection into a pod, a service or a node, as the object that admission sees. */
+/** Builds the options object of a CONNECT request, such as PodExecOptions, for admission. */
 public final class ConnectOptions {
-    /** True unless the query says otherwise. */
+    /** The options that default to true. */
     private static final Set<String> OUTPUTS = Set.of("stdout", "stderr");
 
     private ConnectOptions() {}
@@ -22,7 +22,7 @@ public final class ConnectOptions {
     /**
      * Reads the options from a query.
      *
-     * @param rest the path behind {@code proxy}, without a leading slash
+     * @param rest the path after {@code proxy}, without a leading slash
      * @param type the type of {@code kind}
      */
     public static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {

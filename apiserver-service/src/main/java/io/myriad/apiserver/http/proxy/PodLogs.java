@@ -14,14 +14,14 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.http.call.QueryParameters;
 
-/** Requests for the log of a container: which ones are valid, and what clients are told when a kubelet refuses one. */
+/** Validates pod log requests, and maps kubelet errors to a Status. */
 final class PodLogs {
     private static final GroupVersionKind OPTIONS = new GroupVersionKind("", "v1", "PodLogOptions");
     private static final List<String> STREAMS = List.of("All", "Stderr", "Stdout");
 
     private PodLogs() {}
 
-    /** @throws StatusException when the query is no valid PodLogOptions */
+    /** @throws StatusException if the query is not a valid PodLogOptions */
     static void check(QueryParameters query, String pod) {
         if (!query.text("sinceTime").isEmpty()) {
             try {
@@ -72,7 +72,7 @@ final class PodLogs {
         }
     }
 
-    /** What a client is told when the kubelet answers with an error. */
+    /** Converts a kubelet's error response to a Status. */
     static Status refusal(int code, String text, String pod) {
         String request = " ( pods/log " + pod + ")";
         return switch (code) {

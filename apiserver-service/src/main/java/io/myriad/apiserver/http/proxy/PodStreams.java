@@ -27,9 +27,9 @@ import io.myriad.apiserver.proxy.Route;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
- * Serves the subresources of pods that their kubelet answers: {@code log}, {@code exec}, {@code attach} and
- * {@code portforward}. Kubelets speak the same streaming protocols as kubectl, except {@linkplain SpdyTranslation older
- * ones}.
+ * Serves the pod subresources that are proxied to the kubelet: {@code log}, {@code exec}, {@code attach} and
+ * {@code portforward}. Kubelets speak the same streaming protocols as kubectl, except
+ * {@linkplain SpdyTranslation older ones}.
  */
 public final class PodStreams {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
@@ -82,7 +82,7 @@ public final class PodStreams {
         }
     }
 
-    /** @param options what the client asks for, as an object like PodExecOptions */
+    /** @param options the request's options, such as PodExecOptions */
     public void connect(HttpCall call, RequestInfo info, ObjectNode options) {
         ObjectNode pod = pod(info);
         RequestTarget target = info.subresource().equals("portforward")
@@ -137,7 +137,7 @@ public final class PodStreams {
         return ports.isEmpty() ? path : path.withQuery(List.of(Map.entry("port", String.join(",", ports))));
     }
 
-    /** The container that the request names, or the only one. */
+    /** Returns the container that the request names, defaulting to the pod's only container. */
     private static String container(HttpCall call, ObjectNode pod, String podName) {
         List<String> names = new ArrayList<>();
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {

@@ -22,7 +22,7 @@ import io.myriad.apiserver.proxy.ProxiedLinks;
 
 /** Sends the response of a backend to the client as it arrives. */
 public final class ProxiedResponse {
-    /** With these, a backend would open the API server's origin to the scripts of other sites. */
+    /** CORS headers are dropped, or a backend could open the API server's origin to scripts of other sites. */
     private static final List<String> CORS = List.of("Access-Control-Allow-Credentials", "Access-Control-Allow-Headers",
             "Access-Control-Allow-Methods", "Access-Control-Allow-Origin");
     /** Links beyond this offset in a page are not rewritten. */
@@ -81,21 +81,21 @@ public final class ProxiedResponse {
         }
     }
 
-    /** Copies a body, and cancels the exchange if the client leaves while the backend is silent. */
+    /** Copies a body, and aborts the exchange if the client disconnects while the backend is idle. */
     static void stream(InputStream body, Exchange exchange, ResponseStream client) throws IOException {
         client.onClosed(exchange::abort);
         copy(body, client, false);
     }
 
     /**
-     * Copies until the end of the input. If that is truncated, the client's response is too.
+     * Copies until the end of the input. If the input is truncated, the client's response is aborted.
      *
-     * @param upgraded whether the client speaks another protocol with the backend, which has its own way to end
+     * @param upgraded whether the connection was upgraded to a protocol that signals its own end
      */
     static void copy(InputStream in, ResponseStream client, boolean upgraded) throws IOException {
         ChunkedBody body = new ChunkedBody(client);
         try {
-            // The head must not wait for the body: a watch or a log may have nothing to send yet.
+            // Flush the headers now: a watch or log may have no data yet.
             client.flush();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = read(in, buffer, upgraded); read >= 0; read = read(in, buffer, upgraded)) {

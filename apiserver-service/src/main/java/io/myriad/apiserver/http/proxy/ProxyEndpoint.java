@@ -37,7 +37,7 @@ public final class ProxyEndpoint {
         int segments = info.resource().equals("nodes") ? NODE_SEGMENTS : NAMESPACED_SEGMENTS;
         RequestTarget sent = RequestTarget.parse(call.target());
         String prefix = sent.prefix(segments);
-        // A watch path is authorized with another verb than its method's.
+        // Reject legacy watch paths, which are authorized as watch instead of by their method.
         if (info.watchPath() || !String.valueOf(Url.unescape(prefix, false)).endsWith("/proxy")) {
             throw StatusTree.notFound();
         }

@@ -26,11 +26,11 @@ import io.myriad.apiserver.proxy.RequestTarget;
 import io.myriad.apiserver.proxy.Route;
 
 /**
- * Forwards calls to kubelets, pods, Services and extension servers, including those that switch protocols. The calls
- * have no credentials any more: {@code CredentialHeaders} removed them. Methods block until the response has ended.
+ * Forwards requests to kubelets, pods, Services and extension servers, including protocol upgrades.
+ * {@code CredentialHeaders} has already removed their credentials. Methods block until the response has ended.
  */
 public final class ReverseProxy {
-    /** How long a backend may take to read what a client sent before it left a tunnel. */
+    /** How long a backend may keep reading a client's data after the client has closed the tunnel. */
     private static final Duration TUNNEL_LINGER = Duration.ofSeconds(5);
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
@@ -52,10 +52,10 @@ public final class ReverseProxy {
     }
 
     /**
-     * Forwards a call with its method, headers and body.
+     * Forwards a request with its method, headers and body.
      *
-     * @param responder handles the response, unless the call is an upgrade
-     * @param failed gets the reason when the backend fails before the client's response has begun
+     * @param responder handles the response, unless the request is an upgrade
+     * @param failed receives the reason if the backend fails before the client's response has started
      */
     public void forward(HttpCall call, Route route, Responder responder, Consumer<String> failed) {
         HttpHeaders headers = forwarded(call);
@@ -88,9 +88,9 @@ public final class ReverseProxy {
     }
 
     /**
-     * Asks a backend to switch protocols. If it answers with an error, the client gets that.
+     * Sends an upgrade request to a backend. An error response is passed on to the client.
      *
-     * @param switched takes over when the backend has switched
+     * @param switched takes over once the backend has switched protocols
      */
     void upgrade(HttpCall call, Route route, BackendRequest request, Responder switched, Consumer<String> failed) {
         send(call, route, request, (response, exchange) -> {
@@ -106,7 +106,7 @@ public final class ReverseProxy {
         }, failed);
     }
 
-    /** Sends a request on behalf of a call. It is cancelled if the client leaves. */
+    /** Sends a backend request on behalf of a client, and cancels it if the client disconnects. */
     void send(HttpCall call, Route route, BackendRequest request, Responder responder, Consumer<String> failed) {
         route.headers().names().forEach(request.headers()::remove);
         request.headers().add(route.headers());

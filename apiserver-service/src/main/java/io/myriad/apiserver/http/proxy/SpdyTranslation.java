@@ -19,27 +19,27 @@ import io.myriad.apiserver.proxy.Route;
 import io.myriad.apiserver.proxy.SpdyCommand;
 
 /**
- * Speaks SPDY with a kubelet for a client that uses a WebSocket. Kubelets before v1.36 know neither the version of the
- * protocol for commands in which clients can end their input, nor forwarded ports over WebSockets.
+ * Translates a client's WebSocket to SPDY for a kubelet. Kubelets before v1.36 support neither
+ * {@code v5.channel.k8s.io}, which lets clients close stdin, nor port forwarding over WebSockets.
  */
 final class SpdyTranslation {
     private static final String SPDY = "SPDY/3.1";
     private static final String COMMAND = "v5.channel.k8s.io";
-    /** The equivalent over SPDY, where streams can be closed anyway. */
+    /** The equivalent protocol over SPDY, which can already half-close streams. */
     private static final String SPDY_COMMAND = "v4.channel.k8s.io";
 
     private SpdyTranslation() {}
 
-    /** The protocol that the client asks for if it has to be translated, or null. */
+    /** Returns the requested subprotocol if it needs translation, or null. */
     static @Nullable String protocol(HttpCall call) {
         return WebSocketHandshake.find(call, protocol -> protocol.equals(COMMAND)
                 || protocol.startsWith(SPDY + "+") && protocol.matches("[!-~]+\\.k8s\\.io"));
     }
 
     /**
-     * Forwards a call; returns when either side has closed its connection.
+     * Forwards a request; returns when either side has closed its connection.
      *
-     * @param options the streams of a command, as an object like PodExecOptions
+     * @param options the request's options, such as PodExecOptions, which select the streams
      */
     static void forward(ReverseProxy proxy, HttpCall call, Route kubelet, String protocol, ObjectNode options,
             Consumer<String> failed) {

@@ -1,17 +1,17 @@
 package io.myriad.apiserver.http.stream;
 
-/** A part of a body that is gathered before it is sent. Used by one thread. */
+/** A buffer for a part of a response body. Used by one thread. */
 public interface BodyChunk {
-    /** Takes as many bytes as there is room for; returns how many. */
+    /** Appends as many bytes as fit, and returns their number. */
     int add(byte[] bytes, int offset, int length);
 
     boolean isEmpty();
 
     boolean isFull();
 
-    /** Sends it, and runs {@code sent} when it has left or was dropped. */
+    /** Sends the chunk, and runs {@code sent} once it has been written or dropped. */
     void send(Runnable sent);
 
-    /** Forgets what it has. */
+    /** Discards the chunk's content. */
     void drop();
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.codec.ByteSink;
 
-/** Gathers a part of a body in pooled chunks. */
+/** Buffers a part of a response body in pooled chunks. */
 public final class ChunkSink implements ByteSink {
     private final ResponseStream stream;
     private final Consumer<BodyChunk> full;
@@ -14,10 +14,8 @@ public final class ChunkSink implements ByteSink {
     private @Nullable BodyChunk chunk;
 
     /**
-     * Begins with an empty chunk.
-     *
-     * @param stream where the chunks will be sent
-     * @param full takes each one that is full
+     * @param stream the stream that the chunks will be sent to
+     * @param full receives each full chunk
      */
     ChunkSink(ResponseStream stream, Consumer<BodyChunk> full) {
         this.stream = stream;
@@ -49,7 +47,7 @@ public final class ChunkSink implements ByteSink {
         write(single, 0, 1);
     }
 
-    /** Passes on what has been gathered, full or not. */
+    /** Passes on the current chunk, even if it is not full. */
     public void flush() {
         BodyChunk gathered = chunk;
         if (gathered != null && !gathered.isEmpty()) {
@@ -58,7 +56,7 @@ public final class ChunkSink implements ByteSink {
         }
     }
 
-    /** Forgets what has been gathered. */
+    /** Discards the current chunk. */
     public void drop() {
         if (chunk != null) {
             chunk.drop();

@@ -11,7 +11,7 @@ import io.myriad.api.codec.ByteSink;
  * occupies a few megabytes at most. Clients that stop reading are disconnected.
  */
 public final class ChunkedBody implements ByteSink {
-    /** What ends the writing when client disconnected. */
+    /** Aborts writing after the client has disconnected. */
     public static final class ClientGoneException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -45,17 +45,20 @@ public final class ChunkedBody implements ByteSink {
         gathered.write(b);
     }
 
-    /** How many bytes were written, without those in chunks from elsewhere. */
+    /** Returns the number of bytes written, excluding chunks passed to {@link #send}. */
     public long written() {
         return written;
     }
 
-    /** Gathers a part of the body in chunks, on any thread. They are for {@link #send} when it is their turn. */
+    /**
+     * Returns a sink that buffers a part of the body on any thread. Its chunks must be passed to {@link #send} in
+     * order.
+     */
     public ChunkSink part(Consumer<BodyChunk> full) {
         return new ChunkSink(stream, full);
     }
 
-    /** Sends a chunk that was filled elsewhere, after what has been sent before. */
+    /** Sends a chunk that was filled separately, after all previously sent data. */
     public void send(BodyChunk full) {
         try {
             if (!permits.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
@@ -72,23 +75,23 @@ public final class ChunkedBody implements ByteSink {
             throw new ClientGoneException("client disconnected");
         }
         full.send(permits::release);
-        // Nothing takes the processor from a virtual thread: short requests would wait until a large list is written.
+        // Virtual threads are not preempted: without yielding, short requests would wait behind a large list.
         Thread.yield();
     }
 
-    /** Sends what has been gathered so far. */
+    /** Sends the buffered data. */
     public void flush() {
         gathered.flush();
     }
 
-    /** Sends what is left and ends the body. */
+    /** Sends the remaining data and ends the body. */
     public void end() {
         gathered.flush();
         gathered.drop();
         stream.end();
     }
 
-    /** Gives up: the client sees a body that is not whole. */
+    /** Aborts the response, so that the client sees a truncated body. */
     public void abort() {
         gathered.drop();
         stream.abort();

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.proxy.BackendRequest;
 
 /**
- * Hands what a client sends from the event loop to a thread that forwards it to a backend. The channel is not read
+ * Passes a client's data from the event loop to a thread that forwards it to a backend. Reading from the channel pauses
  * while that thread lags behind.
  */
 public final class ClientInput implements BackendRequest.Body {
-    /** With this many pieces waiting, reading stops. */
+    /** The number of queued buffers at which reading pauses. */
     private static final int MAX_PIECES = 16;
     private static final byte[] END = new byte[0];
     private static final byte[] TRUNCATED = new byte[0];
@@ -27,7 +27,7 @@ public final class ClientInput implements BackendRequest.Body {
     private final BlockingQueue<byte[]> pieces = new LinkedBlockingQueue<>();
     private boolean discarding;
 
-    /** @param length how many bytes the client has announced, or -1 */
+    /** @param length the request's Content-Length, or -1 */
     public ClientInput(Channel channel, long length) {
         this.channel = channel;
         this.length = length;
@@ -37,7 +37,7 @@ public final class ClientInput implements BackendRequest.Body {
         return length;
     }
 
-    /** Adds a copy of a piece. On the event loop. */
+    /** Queues a copy of a buffer. Called on the event loop. */
     public void add(ByteBuf piece) {
         if (!discarding && piece.isReadable()) {
             pieces.add(ByteBufUtil.getBytes(piece));
@@ -47,7 +47,7 @@ public final class ClientInput implements BackendRequest.Body {
         }
     }
 
-    /** The input is complete. */
+    /** Signals the end of the input. */
     public void end() {
         pieces.add(END);
     }
@@ -68,7 +68,7 @@ public final class ClientInput implements BackendRequest.Body {
                 throw new IOException("unexpected EOF");
             }
             if (pieces.isEmpty()) {
-                // On the event loop, so that it cannot overtake the pause in add.
+                // Resume reading on the event loop, so that this cannot race with the pause in add().
                 channel.eventLoop().execute(() -> channel.config().setAutoRead(pieces.size() < MAX_PIECES));
             }
             return piece == END ? null : piece;

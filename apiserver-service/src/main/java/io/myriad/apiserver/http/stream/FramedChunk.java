@@ -11,13 +11,13 @@ import io.netty.handler.codec.http2.Http2RemoteFlowController.FlowControlled;
 import io.netty.handler.codec.http2.Http2Stream;
 
 /**
- * A chunk of an HTTP/2 body as it goes over the wire: frames with their heads, made by the thread that writes the body. The
- * event loop passes them on as they are, unless the client has room for less. Netty would make each frame of its own and
- * copy it once more for TLS.
+ * A chunk of an HTTP/2 body in wire format: DATA frames with their headers, built by the thread that writes the body.
+ * The event loop writes them unchanged unless the client's flow control window is smaller. Netty would build each frame
+ * separately and copy it once more for TLS.
  */
 public final class FramedChunk implements BodyChunk, FlowControlled {
     private static final int HEAD_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH;
-    /** What every client takes. */
+    /** The frame size that every HTTP/2 client must accept. */
     private static final int FRAME_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
     private static final int FRAMES = 15;
     /** The payload of a full chunk. */
@@ -27,11 +27,11 @@ public final class FramedChunk implements BodyChunk, FlowControlled {
     private final int streamId;
     private final ByteBuf frames = ByteBufAllocator.DEFAULT.directBuffer(FRAMES * HEAD_BYTES + BYTES,
             FRAMES * HEAD_BYTES + BYTES);
-    /** Where the last frame begins. */
+    /** The offset of the last frame. */
     private int frame;
     /** Payload that the event loop has not written yet. */
     private int size;
-    /** What is left of a frame whose beginning has been written. */
+    /** The remaining payload of a partially written frame. */
     private int cut;
     private Runnable sent = () -> {};
 

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  * connection, not to the stream.
  */
 public final class NettyStream implements ResponseStream {
-    /** What pieces and the end become on the wire. */
+    /** How writes and the end of the stream are framed on the wire. */
     public enum Form {
         /** Parts of an HTTP body. */
         BODY,
-        /** A WebSocket's messages of text, one a piece. */
+        /** One WebSocket text message per write. */
         TEXT_MESSAGES,
-        /** A WebSocket's binary messages, one a piece. */
+        /** One WebSocket binary message per write. */
         BINARY_MESSAGES,
-        /** A WebSocket's messages of text, one a piece, which is encoded in base 64. */
+        /** One base64-encoded WebSocket text message per write. */
         BASE64_MESSAGES,
-        /** Bytes of another protocol, which only client and the other server understand. */
+        /** Raw bytes of an upgraded protocol between the client and a backend. */
         TUNNEL;
 
         private Object piece(ByteBuf data) {
@@ -119,7 +119,7 @@ public final class NettyStream implements ResponseStream {
 
     @Override
     public void flush() {
-        // A flush from outside is a task of its own: many in a row become two.
+        // A flush from another thread costs an event loop task, so coalesce consecutive ones into at most two.
         if (connection.eventLoop().inEventLoop()) {
             connection.flush();
         } else if (flushes.getAndIncrement() == 0) {
@@ -180,14 +180,14 @@ public final class NettyStream implements ResponseStream {
         });
     }
 
-    /** The channel takes more again. On the event loop. */
+    /** Called on the event loop when the channel becomes writable again. */
     public void becameWritable() {
         if (onWritable != null) {
             onWritable.run();
         }
     }
 
-    /** The client is gone. On the event loop. */
+    /** Called on the event loop when the client has disconnected. */
     public void lost() {
         if (closed) {
             return;

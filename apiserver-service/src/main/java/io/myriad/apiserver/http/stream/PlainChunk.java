@@ -3,7 +3,7 @@ package io.myriad.apiserver.http.stream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
-/** A chunk that is one piece for its stream. */
+/** A chunk that is sent to its stream as a single buffer. */
 final class PlainChunk implements BodyChunk {
     static final int BYTES = 256 << 10;
 

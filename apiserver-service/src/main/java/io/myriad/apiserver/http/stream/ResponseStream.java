@@ -7,54 +7,53 @@ import io.netty.channel.EventLoop;
 import io.myriad.api.codec.ByteArraySink;
 
 /**
- * A response body that is written in pieces; LIST and WATCH know nothing else of the protocol. {@link #write} and
- * {@link #end} may be called from any thread, in order; data is sent by the next {@link #flush} of any stream of the
- * connection.
+ * A streamed response body, which hides the protocol from lists and watches. {@link #write} and {@link #end} may be
+ * called from any thread, in order; data is sent by the next {@link #flush} of any stream of the connection.
  */
 public interface ResponseStream {
-    /** The event loop that owns the connection; callbacks come from it. */
+    /** Returns the connection's event loop, on which callbacks run. */
     EventLoop loop();
 
-    /** Whether more may be written now without memory growing. */
+    /** Whether more can be written now without exceeding the write buffer's high-water mark. */
     boolean writable();
 
-    /** Whether the client or the connection is gone; what is written then is dropped. */
+    /** Whether the client has disconnected, in which case writes are dropped. */
     boolean closed();
 
-    /** Whether the client sees where pieces end, as on a WebSocket. */
+    /** Whether the protocol preserves write boundaries, as WebSocket messages do. */
     boolean keepsPieces();
 
-    /** Hands over a piece; {@code data} belongs to the stream from now on. */
+    /** Writes a buffer and takes ownership of it. */
     void write(ByteBuf data);
 
-    /** As {@link #write}, and runs {@code sent} when the piece has left or was dropped, on any thread. */
+    /** Like {@link #write}, and runs {@code sent} on any thread once the buffer has been sent or dropped. */
     void write(ByteBuf data, Runnable sent);
 
-    /** A copy of what was gathered, to be written to this stream. */
+    /** Copies the sink's content into a buffer for {@link #write}. */
     default ByteBuf copy(ByteArraySink gathered) {
         return ByteBufAllocator.DEFAULT.buffer(gathered.size()).writeBytes(gathered.array(), 0, gathered.size());
     }
 
-    /** Where the next part of a long body is gathered. */
+    /** Returns an empty chunk for the next part of a long body. */
     default BodyChunk newChunk() {
         return new PlainChunk(this);
     }
 
-    /** Sends what this stream's connection has been given. */
+    /** Flushes all pending writes of this stream's connection. */
     void flush();
 
-    /** Sends what is left and ends the body in good order. */
+    /** Flushes and ends the body normally. */
     void end();
 
-    /** Ends the body in a way that tells the client that it is not whole. */
+    /** Aborts the body, so that the client can tell that it is incomplete. */
     void abort();
 
-    /** What identifies the connection: streams with the same one share a {@link #flush}. */
+    /** Returns the identity of the connection. Streams of the same connection share a {@link #flush}. */
     Object connection();
 
-    /** Runs on the event loop whenever the stream becomes writable again. At most one. */
+    /** Sets the one callback that runs on the event loop whenever the stream becomes writable again. */
     void onWritable(Runnable action);
 
-    /** Runs once on the event loop when the client goes away before {@link #end}; at once if it is gone already. */
+    /** Runs an action once on the event loop if the client disconnects before {@link #end}, or has already done so. */
     void onClosed(Runnable action);
 }

@@ -9,29 +9,31 @@ import io.netty.handler.codec.http.HttpHeaders;
 public interface ResponseWriter {
     SocketAddress remoteAddress();
 
-    /** Runs the request's handler. A whole answer that it gives may be delivered after it. */
+    /** Runs the request's handler. A complete response that it sends may be delivered after it returns. */
     default void during(Runnable handler) {
         handler.run();
     }
 
-    /** Runs an action if the client leaves before the response has begun. In-process clients cannot be seen leaving. */
+    /**
+     * Runs an action if the client disconnects before the response has started. Not supported for in-process clients.
+     */
     default void onAbandoned(Runnable action) {}
 
-    /** Asks the client to use another connection for its next request; those under way go on. */
+    /** Asks the client to use another connection for new requests; in-flight requests continue. */
     void closeConnectionGracefully();
 
-    /** Answers with a whole body. */
+    /** Sends a response with a complete body. */
     void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody);
 
-    /** Begins an answer whose body follows; {@code contentLength} is -1 when it is not known. */
+    /** Starts a streamed response; {@code contentLength} is -1 if it is unknown. */
     ResponseStream stream(int code, HttpHeaders headers, long contentLength);
 
-    /** Turns the connection into a WebSocket, which is all it will ever be. */
+    /** Upgrades the connection to a send-only WebSocket. */
     ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form);
 
-    /** Turns the connection into a WebSocket for binary messages; those of the client go to {@code messages}. */
+    /** Upgrades the connection to a bidirectional binary WebSocket; the client's messages go to {@code messages}. */
     ResponseStream dialogue(HttpHeaders headers, OutputStream messages);
 
-    /** Answers 101 and turns the connection into a tunnel: what the client sends from now on goes to {@code server}. */
+    /** Responds with 101 and turns the connection into a tunnel; the client's data then goes to {@code server}. */
     ResponseStream tunnel(HttpHeaders headers, OutputStream server);
 }

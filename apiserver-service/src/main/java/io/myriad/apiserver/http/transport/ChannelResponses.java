@@ -68,12 +68,12 @@ final class ChannelResponses implements ResponseWriter {
         return ctx.channel() instanceof Http2StreamChannel child ? child.parent() : ctx.channel();
     }
 
-    /** A request begins. */
+    /** Prepares for the response to a new request. */
     void begin(HttpRequest request) {
         keepAlive = HttpUtil.isKeepAlive(request);
     }
 
-    /** Whether the connection takes another request after this response. */
+    /** Whether the connection stays open for another request after this response. */
     boolean keepsAlive() {
         return keepAlive;
     }
@@ -160,7 +160,7 @@ final class ChannelResponses implements ResponseWriter {
         return switchProtocols(headers, NettyStream.Form.TUNNEL, reader -> TunnelReader.install(reader, server));
     }
 
-    /** @param install has the connection understand the client from now on */
+    /** @param install installs the pipeline handlers for the new protocol */
     private ResponseStream switchProtocols(HttpHeaders headers, NettyStream.Form form,
             Consumer<ChannelHandlerContext> install) {
         if (http2) {
@@ -178,7 +178,7 @@ final class ChannelResponses implements ResponseWriter {
                     Unpooled.EMPTY_BUFFER, headers, EmptyHttpHeaders.INSTANCE));
             if (ctx.channel().isActive()) {
                 install.accept(ctx);
-                // What it has read already goes to the handlers behind it.
+                // Bytes that the codec has already buffered go to the following handlers.
                 ctx.pipeline().remove(HttpServerCodec.class);
                 ctx.channel().config().setAutoRead(true);
             } else {
@@ -188,7 +188,7 @@ final class ChannelResponses implements ResponseWriter {
         return opened;
     }
 
-    /** What every answer carries. On the event loop. */
+    /** Sets the headers common to all responses. On the event loop. */
     private void prepare(HttpMessage response) {
         response.headers().set(HttpHeaderNames.DATE, listener.date());
         if (listener.draining()) {
@@ -205,7 +205,7 @@ final class ChannelResponses implements ResponseWriter {
         answered.run();
     }
 
-    /** A client that does not take the end of its answer is not waited for. On the event loop. */
+    /** Closes the channel if the client does not read the end of its response in time. On the event loop. */
     void expectTaken(ChannelFuture written) {
         if (written.isDone() || takeDeadline != null) {
             return;
@@ -213,7 +213,8 @@ final class ChannelResponses implements ResponseWriter {
         takeDeadline = ctx.executor().schedule(() -> {
             listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
             if (http2) {
-                // Netty leaves it out of a stream whose end was written, though that end still waits for room at the client.
+                // Reset explicitly: Netty does not once the end of the stream is queued, even if flow control still
+                // blocks it.
                 ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
             }
             ctx.channel().unsafe().close(ctx.channel().voidPromise());
@@ -226,14 +227,14 @@ final class ChannelResponses implements ResponseWriter {
         });
     }
 
-    /** The channel takes more data again. */
+    /** Called when the channel becomes writable again. */
     void becameWritable() {
         if (stream != null) {
             stream.becameWritable();
         }
     }
 
-    /** The client is gone. */
+    /** Called when the client has disconnected. */
     void lost() {
         if (stream != null) {
             stream.lost();

@@ -8,7 +8,7 @@ import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes HTTP/1.1 connections that are idle for too long or send a request head too slowly. Placed before the codec;
+ * Closes HTTP/1.1 connections that are idle for too long or send request headers too slowly. Placed before the codec;
  * {@link #requestStarted} and {@link #requestEnded} report the state of the current request.
  */
 final class Http1Timeouts extends ChannelInboundHandlerAdapter {
@@ -52,21 +52,21 @@ final class Http1Timeouts extends ChannelInboundHandlerAdapter {
         ctx.fireChannelRead(message);
     }
 
-    /** The head of a request is complete; its body has a timeout of its own. */
+    /** Called when the request headers are complete. The body has its own timeout. */
     void requestStarted() {
         inHead = false;
         inRequest = true;
         disarm();
     }
 
-    /** The server stops: it waits only a moment for a request that may be on its way. */
+    /** Shortens the idle timeout during shutdown, waiting only briefly for a request that may be in transit. */
     void stopping(ChannelHandlerContext ctx) {
         if (!inHead && !inRequest) {
             arm(ctx, listener.limits().lingerMillis());
         }
     }
 
-    /** The answer was written. */
+    /** Called when the response has been written. */
     void requestEnded(ChannelHandlerContext ctx) {
         inRequest = false;
         arm(ctx, listener.limits().idleTimeoutMillis());

@@ -68,36 +68,35 @@ import io.myriad.metrics.HeapShare;
  */
 public final class HttpListener implements AutoCloseable {
     /**
-     * Limits of the listener.
+     * The limits of the listener.
      *
-     * @param maxConnections open connections; one more is closed at once
-     * @param maxHandshakes connections among them whose TLS handshake has not ended
-     * @param maxHeadBytes the largest head of a request
-     * @param maxBodyBytes the largest request body
-     * @param maxUnfinishedBodyBytes memory for the bodies that are still arriving, of all requests together; no caller
-     *     gets more than half of it
-     * @param maxStreams concurrent streams of an HTTP/2 connection
-     * @param maxResets streams that an HTTP/2 client may reset within {@link #RESET_WINDOW_SECONDS}
-     * @param windowBytes what a client may send on a stream before the server has read it
-     * @param tlsTimeoutMillis from the connection to the end of the TLS handshake
-     * @param headTimeoutMillis from the first byte of a request to the end of its head
-     * @param bodyTimeoutMillis from the head to the end of the body
-     * @param idleTimeoutMillis how long a connection without a request is kept
-     * @param keepAliveMillis after how long a silence an HTTP/2 client is asked whether it is still there
-     * @param keepAliveTimeoutMillis after how long a silence it counts as gone. As with upstream's TCP keep-alive, a
-     *     process that stood still for a minute finds its watches as they were
-     * @param lingerMillis how long a client that was refused may be silent in the middle of its request, and one that
-     *     breaks the protocol is given to read why
-     * @param takeTimeoutMillis how long the end of an answer waits for a client that does not read
-     * @param tooLargeBody the answer to an API request that is too large
+     * @param maxConnections the maximum number of open connections; further ones are closed immediately
+     * @param maxHandshakes the maximum number of connections in their TLS handshake
+     * @param maxHeadBytes the maximum size of the request line and headers
+     * @param maxBodyBytes the maximum size of a request body
+     * @param maxUnfinishedBodyBytes the memory for all partially received bodies, of which one user gets at most half
+     * @param maxStreams the maximum number of concurrent streams per HTTP/2 connection
+     * @param maxResets the number of streams that an HTTP/2 client may reset within {@link #RESET_WINDOW_SECONDS}
+     * @param windowBytes the HTTP/2 flow control window per stream
+     * @param tlsTimeoutMillis the TLS handshake timeout
+     * @param headTimeoutMillis the timeout for reading the request headers, from their first byte
+     * @param bodyTimeoutMillis the timeout for reading the request body
+     * @param idleTimeoutMillis the idle timeout of a connection without requests
+     * @param keepAliveMillis the silence after which an HTTP/2 client is pinged
+     * @param keepAliveTimeoutMillis the silence after which its connection is closed; long enough that, as with
+     *         upstream's TCP keep-alive, a client that was paused for a minute keeps its watches
+     * @param lingerMillis how long a rejected client may pause while still sending its request, and how long a client
+     *         has to read a protocol error
+     * @param takeTimeoutMillis how long the end of a response waits for a client that does not read
+     * @param tooLargeBody the response body for an API request that is too large
      */
     public record Limits(int maxConnections, int maxHandshakes, int maxHeadBytes, int maxBodyBytes,
             long maxUnfinishedBodyBytes, int maxStreams, int maxResets, int windowBytes, long tlsTimeoutMillis,
             long headTimeoutMillis, long bodyTimeoutMillis, long idleTimeoutMillis, long keepAliveMillis,
             long keepAliveTimeoutMillis, long lingerMillis, long takeTimeoutMillis, String tooLargeBody) {
-        /** Upstream's limits, where it has them. */
+        /** Returns the default limits, which are upstream's where it has any. */
         public static Limits standard(int maxStreams) {
-            // Resets: clients end watches by resetting streams, an informer each, far more often than Netty's default permits.
+            // The reset limit is far above Netty's default, because informers end their watches by resetting streams.
             return new Limits(40_000, 10_000, 1 << 20, 3 << 20,
                     HeapShare.API_BODIES.bytes(), maxStreams, 20_000, 256 << 10, 10_000,
                     32_000, 60_000, 90_000, 30_000, 300_000, 500, 60_000,
@@ -107,16 +106,16 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** Over how long an HTTP/2 client's resets are counted. */
+    /** The window over which an HTTP/2 client's stream resets are counted. */
     static final int RESET_WINDOW_SECONDS = 30;
     /** How long an event loop may take to close a connection. */
     private static final long CLOSE_MILLIS = 1_000;
     /**
-     * From the first GOAWAY to the second one, which ends an idle connection. Requests that clients sent before they had read
-     * the first are answered: not every client repeats them elsewhere.
+     * The delay between the first GOAWAY and the second, which closes an idle connection. Requests sent before the
+     * client read the first one are still served, because not every client retries them.
      */
     private static final long GO_AWAY_MILLIS = 1_000;
-    /** How long a client of an overloaded server has for the answers under way. */
+    /** How long in-flight requests may take to finish on a connection that is shed under overload. */
     private static final long LEAVE_SECONDS = 5;
 
     static final AttributeKey<List<X509Certificate>> PEER_CERTIFICATES = AttributeKey
@@ -132,7 +131,7 @@ public final class HttpListener implements AutoCloseable {
     private final CallHandler handler;
     private final InstantSource clock;
     private final EventLoopGroup loops;
-    /** Of answers to clients in this JVM: waking a thread costs much less than waking a selector. */
+    /** The event loops for responses to in-process clients: waking a thread is much cheaper than waking a selector. */
     private final EventLoopGroup localLoops;
     private final ExecutorService callThreads;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -173,9 +172,9 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Binds and begins to accept.
+     * Binds the address and starts accepting connections.
      *
-     * @throws IOException when the address cannot be bound
+     * @throws IOException if the address cannot be bound
      */
     public static HttpListener start(InetSocketAddress address, Supplier<SslContext> tls, Limits limits,
             CallHandler handler,
@@ -226,7 +225,7 @@ public final class HttpListener implements AutoCloseable {
         }
         handshakes.incrementAndGet();
         connections.add(channel);
-        // The address that the client has come to may choose the certificate.
+        // Pass the local address, which selects the certificate if the client sends no SNI name.
         InetSocketAddress reached = channel.localAddress();
         SslHandler handler = tls.get().newHandler(channel.alloc(), NetUtil.toAddressString(reached.getAddress()),
                 reached.getPort());
@@ -240,27 +239,27 @@ public final class HttpListener implements AutoCloseable {
         channel.pipeline().addLast(handler).addLast(new ProtocolSelector(this));
     }
 
-    /** The port that is listened on. */
+    /** Returns the bound port. */
     public int port() {
         return ((InetSocketAddress) listening.localAddress()).getPort();
     }
 
-    /** How many connections are open. */
+    /** Returns the number of open connections. */
     public int connectionCount() {
         return open.get();
     }
 
-    /** How many of them are in their TLS handshake. */
+    /** Returns the number of connections in their TLS handshake. */
     public int handshakeCount() {
         return handshakes.get();
     }
 
-    /** What the bodies take that are still arriving, in bytes. */
+    /** Returns the memory used by partially received request bodies, in bytes. */
     public long unfinishedBodyBytes() {
         return bodies.taken();
     }
 
-    /** What was not taken from clients. */
+    /** Returns the counters of rejected connections and requests. */
     public RejectionCounter rejections() {
         return rejections;
     }
@@ -269,7 +268,7 @@ public final class HttpListener implements AutoCloseable {
         return bodies;
     }
 
-    /** Asks who sends a request; the answer comes on another thread. */
+    /** Authenticates a request asynchronously; the callbacks run on another thread. */
     void identify(HttpCall head, Consumer<String> known, Consumer<StatusException> refused) {
         callThreads.execute(() -> {
             String caller;
@@ -323,29 +322,29 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** How long each event loop takes to turn to a connection. */
+    /** Returns probes for the queueing delay of each event loop. */
     public List<StandingDelay> loopDelays() {
         List<StandingDelay> delays = new ArrayList<>();
         loops.forEach(loop -> delays.add(new StandingDelay(loop, System::nanoTime)));
         return delays;
     }
 
-    /** How long a request waits for a thread. */
+    /** Returns a probe for how long requests wait for a thread. */
     public StandingDelay queueDelay() {
         return new StandingDelay(callThreads, System::nanoTime);
     }
 
-    /** An event loop for an answer that has no connection. */
+    /** Returns an event loop for an in-process response. */
     EventLoop nextLoop() {
         return localLoops.next();
     }
 
-    /** Runs something on a thread of its own. */
+    /** Runs a task on a new virtual thread. */
     void onCallThread(Runnable task) {
         callThreads.execute(task);
     }
 
-    /** An answer to a client in this JVM has begun; it ends when the listener closes, if not before. */
+    /** Tracks an in-process response, so that it is aborted when the listener closes. */
     void remember(InProcessResponse answer) {
         localAnswers.add(answer);
     }
@@ -365,7 +364,7 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** Whether a connection failed because its client left or broke the protocol, which is not worth a warning. */
+    /** Whether a connection failed because its client disconnected or violated the protocol, which needs no warning. */
     static boolean isClientsFault(Throwable cause) {
         return cause instanceof IOException || cause instanceof DecoderException || cause instanceof Http2Exception
                 || cause instanceof PrematureChannelClosureException;
@@ -382,7 +381,7 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** Sets whether a server that stops waits for this connection's end. */
+    /** Sets whether a graceful shutdown waits for this connection to close. */
     static void leaving(Channel connection, boolean now) {
         connection.attr(LEAVING).set(now);
     }
@@ -391,7 +390,7 @@ public final class HttpListener implements AutoCloseable {
         return connection.hasAttr(LEAVING) && Boolean.TRUE.equals(connection.attr(LEAVING).get());
     }
 
-    /** Tells an HTTP/2 client to open another connection for new requests. */
+    /** Sends GOAWAY, so that an HTTP/2 client opens another connection for new requests. */
     void goAway(Channel connection) {
         if (isLeaving(connection)) {
             return;
@@ -410,7 +409,7 @@ public final class HttpListener implements AutoCloseable {
         return connection.pipeline().get(Http2KeepAlive.class) != null && !isLeaving(connection);
     }
 
-    /** How many HTTP/2 clients have not been told to go away. */
+    /** Returns the number of HTTP/2 connections that have not been sent a GOAWAY. */
     public int settledCount() {
         int count = 0;
         for (Channel connection : connections) {
@@ -420,13 +419,13 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Tells some HTTP/2 clients to go away.
+     * Sends GOAWAY on some HTTP/2 connections.
      *
-     * @param number how many, at most
-     * @return their connections, as {@code ResponseStream.connection} names them
+     * @param number the maximum number of connections
+     * @return the chosen connections, as identified by {@code ResponseStream.connection}
      */
     public Set<Object> sendAway(int number) {
-        // The group's order is that of hash codes, so nobody is chosen for being early or late.
+        // The group is ordered by hash code, so the choice is independent of a connection's age.
         Set<Object> chosen = new HashSet<>();
         for (Channel connection : connections) {
             if (chosen.size() >= number) {
@@ -440,12 +439,12 @@ public final class HttpListener implements AutoCloseable {
         return chosen;
     }
 
-    /** Whether new connections are closed at once. */
+    /** Sets whether new connections are closed immediately. */
     public void overloaded(boolean now) {
         overloaded = now;
     }
 
-    /** Closes connections, after some time for the answers under way. */
+    /** Closes connections after a grace period for their in-flight requests. */
     public void closeSoon(Set<Object> leaving) {
         for (Channel connection : connections) {
             if (leaving.contains(connection)) {
@@ -456,7 +455,7 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** Accepts no more connections, and tells clients to go elsewhere; requests under way go on. */
+    /** Stops accepting connections and asks clients to reconnect elsewhere; in-flight requests continue. */
     public void drain() {
         draining = true;
         InProcessTransport.closed(this);
@@ -473,15 +472,16 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Waits until all requests have been answered, all clients that were told to go away have got their answers, and
-     * those that cannot be told without one have sent no request for a moment.
+     * Waits until all in-flight requests have finished, all HTTP/2 connections that were sent a GOAWAY have closed, and
+     * HTTP/1.1 connections have been idle for a moment.
      *
-     * @param patience how long that may take
+     * @param patience the timeout
      */
     public void awaitDrained(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         try {
-            // In this order: a connection is no longer leaving once its last call counts.
+            // Check in this order: a connection's last request is counted as in flight before its leaving flag is
+            // cleared.
             while ((connections.stream().anyMatch(HttpListener::isLeaving) || callsInFlight.get() > 0)
                     && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(10);
@@ -491,7 +491,7 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** Closes every connection and ends the threads. */
+    /** Closes all connections and stops the threads. */
     @Override
     public void close() {
         draining = true;
@@ -500,11 +500,11 @@ public final class HttpListener implements AutoCloseable {
         listening.close().awaitUninterruptibly();
         List<Future<?>> closed = new ArrayList<>();
         for (Channel connection : connections) {
-            // Past the codec, whose own close would wait for open streams.
+            // Bypass the codec, whose close would wait for open streams.
             closed.add(connection.eventLoop()
                     .submit(() -> connection.unsafe().close(connection.voidPromise())));
         }
-        // Event loops that shut down close connections first, even if answers are still to be written.
+        // Wait first: an event loop that shuts down closes its connections even if responses are still unwritten.
         closed.forEach(each -> each.awaitUninterruptibly(CLOSE_MILLIS));
         localLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);

@@ -46,23 +46,23 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
             + "\"status\":\"Failure\",\"message\":\"Too many requests, please try again later.\","
             + "\"reason\":\"TooManyRequests\",\"details\":{\"retryAfterSeconds\":1},\"code\":429}\n";
 
-    /** Pipelined HTTP/1.1 messages kept while a request is answered; beyond them nothing is read. */
+    /** The number of pipelined HTTP/1.1 messages queued during a request, at which reading pauses. */
     private static final int MAX_PIPELINED = 16;
 
     private static final byte[] NO_BYTES = new byte[0];
 
     private enum State {
-        /** Waiting for a request's head. */
+        /** Waiting for the request headers. */
         HEAD,
-        /** Collecting its body. */
+        /** Reading the request body. */
         BODY,
-        /** Somebody finds out who sends a long body; what comes meanwhile waits. */
+        /** Authenticating the sender of a large body; further input is queued. */
         IDENTIFYING,
-        /** The handler has the call; what comes from the client meanwhile waits. */
+        /** The handler is running; further input is queued. */
         ANSWERING,
-        /** The handler has the call, and its body is still arriving. */
+        /** The handler is running while the body is streamed to it. */
         UPLOADING,
-        /** The request was refused before its end: the rest of its body is dropped. */
+        /** The request was rejected before it was fully received; the rest of its body is discarded. */
         DISCARDING
     }
 
@@ -95,8 +95,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The server stops, and waits for an HTTP/1.1 client that may be sending its next request: the answer tells it to
-     * connect elsewhere. On the event loop.
+     * Makes a shutdown wait for an HTTP/1.1 client that may be sending its next request; the response then asks it to
+     * reconnect. On the event loop.
      */
     void stopping() {
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
@@ -124,7 +124,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Whether what comes now is for later. */
+    /** Whether incoming messages must be queued. */
     private boolean waits() {
         return state == State.ANSWERING || state == State.IDENTIFYING;
     }
@@ -214,7 +214,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Finds out whose memory a long body takes, before any more of it is read. */
+    /** Authenticates the request before more of a large body is read, to charge its memory to the user. */
     private void identify(ChannelHandlerContext ctx) {
         HttpCall call = call(ctx, NO_BYTES);
         if (call == null) {
@@ -277,7 +277,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The request with this body; null when there is none, or when it was refused for its path. */
+    /** Creates the call for the current request; null if there is none or it was rejected for its path. */
     private @Nullable HttpCall call(ChannelHandlerContext ctx, byte[] content) {
         HttpRequest request = head;
         if (request == null) {
@@ -308,7 +308,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
 
     private void refuseHead(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof PrematureChannelClosureException) {
-            // The connection ended in the middle, for a reason that was counted or is the client's own.
+            // The connection closed mid-request, for a reason that was already counted or is the client's own.
             cancelBodyDeadline();
             state = State.DISCARDING;
             body.drop();
@@ -322,7 +322,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Answers before the request's end, and drops the rest of it. */
+    /** Responds before the request is fully received, and discards the rest of it. */
     private void refuse(ChannelHandlerContext ctx, RejectionCounter.Reason reason, HttpResponseStatus status,
             String text) {
         listener.rejections().add(reason);
@@ -351,8 +351,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes when the client has fallen silent: most read an answer only after they have sent their request, whose rest
-     * must not meet a closed socket until then.
+     * Closes the connection once the client stops sending. Most clients read the response only after sending their
+     * whole request, which would fail on a closed socket.
      */
     private void linger(ChannelHandlerContext ctx, long deadline) {
         stillSends = false;
@@ -382,7 +382,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         return Objects.requireNonNull(responses);
     }
 
-    /** The answer was written: on with the next request. On the event loop. */
+    /** Continues with the next request after a response has been written. On the event loop. */
     private void answered(ChannelHandlerContext ctx) {
         if (upload != null) {
             upload.discard();
@@ -405,12 +405,12 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         state = State.HEAD;
         timeouts(ctx, false);
         if (listener.draining()) {
-            stopping(); // This answer began before, and has not told the client.
+            stopping(); // This response started before the shutdown, so it did not ask the client to reconnect.
         }
         goOn(ctx);
     }
 
-    /** Reads what has waited, and then what comes. */
+    /** Processes the queued messages and resumes reading. */
     private void goOn(ChannelHandlerContext ctx) {
         while (!waits() && !pipelined.isEmpty()) {
             Object message = pipelined.remove();

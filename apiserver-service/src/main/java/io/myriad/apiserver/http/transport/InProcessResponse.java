@@ -22,11 +22,11 @@ import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 
 /**
- * The response to an in-process client. Data is buffered until it is flushed, and then delivered by a separate thread, or by
- * the request's when that has nothing else to do, so that server and client never wait for each other.
+ * The response to an in-process client. Data is buffered until it is flushed, and then delivered by a separate thread,
+ * or by the request's thread after its handler has returned, so that server and client never block each other.
  */
 final class InProcessResponse implements ResponseWriter, ResponseStream, InProcessTransport.Call {
-    /** As much as a stream of a connection takes before it is not writable, and below which it is again. */
+    /** The write buffer water marks, the same as for a stream of a network connection. */
     private static final int HIGH_WATER_BYTES = 256 << 10;
     private static final int LOW_WATER_BYTES = 64 << 10;
 
@@ -37,7 +37,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     private final InProcessTransport.Receiver receiver;
     private final EventLoop loop;
     private final AtomicBoolean delivering = new AtomicBoolean();
-    /** The thread that handles the request: an answer that it gives whole is delivered by it too, when it is done. */
+    /** The thread that runs the handler. It also delivers a complete response, after the handler has returned. */
     private volatile @Nullable Thread handling;
     private final ReentrantLock lock = new ReentrantLock();
     // All below are guarded by the lock.
@@ -58,7 +58,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
         this.loop = listener.nextLoop();
     }
 
-    // ---- from the server ------------------------------------------------------------------------------------
+    // ---- called by the server ----
 
     @Override
     public SocketAddress remoteAddress() {
@@ -67,7 +67,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
 
     @Override
     public void closeConnectionGracefully() {
-        // There is none: the next request finds another server by itself when this one does not take calls any more.
+        // No connection to close: the client picks another server once this one stops accepting requests.
     }
 
     @Override
@@ -267,14 +267,14 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
         }
     }
 
-    // ---- from the client ------------------------------------------------------------------------------------
+    // ---- called by the client ----
 
     @Override
     public void cancel() {
         lose(null);
     }
 
-    /** Nothing more is delivered; the server hears that the client is gone unless the answer was whole. */
+    /** Stops delivery, and notifies the server of a disconnect unless the response was complete. */
     private void lose(@Nullable Runnable farewell) {
         List<Runnable> told = new ArrayList<>(2);
         lock.lock();
@@ -304,12 +304,12 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
         deliverSoon();
     }
 
-    /** The listener closes: as when a connection breaks. */
+    /** Aborts the response like a broken connection, when the listener closes. */
     void broke() {
         lose(() -> receiver.broke("server closed"));
     }
 
-    // ---- handing over ---------------------------------------------------------------------------------------
+    // ---- delivery ----
 
     private void deliverSoon() {
         if (deliverable() && delivering.compareAndSet(false, true)) {
@@ -339,7 +339,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
             } finally {
                 delivering.set(false);
             }
-            // What became deliverable just before the flag was put down has found nobody to do it.
+            // Check again: data that arrived just before the flag was cleared has no thread to deliver it.
         } while (deliverable() && delivering.compareAndSet(false, true));
     }
 

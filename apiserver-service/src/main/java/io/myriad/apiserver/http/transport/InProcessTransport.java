@@ -22,24 +22,24 @@ import io.myriad.apiserver.http.call.QueryParameters;
 public final class InProcessTransport {
     private static final Map<Integer, HttpListener> LISTENERS = new ConcurrentHashMap<>();
 
-    /** Who is told the answer, in order, by one thread at a time. While it is busy, nothing more is delivered. */
+    /** Receives a response, in order, on one thread at a time. Nothing more is delivered until a callback returns. */
     public interface Receiver {
-        /** The answer has begun. */
+        /** Receives the status and the headers. */
         void head(int status, HttpHeaders headers);
 
-        /** A piece of the body; the array is the receiver's. */
+        /** Receives a part of the body, and takes ownership of the array. */
         void piece(byte[] data);
 
-        /** The body is whole. */
+        /** The body is complete. */
         void end();
 
-        /** The body will not be whole. */
+        /** The response was aborted before the body was complete. */
         void broke(String why);
     }
 
-    /** A call under way. */
+    /** An in-flight request. */
     public interface Call {
-        /** The client has no interest any more; nothing further is delivered. */
+        /** Cancels the request; nothing further is delivered. */
         void cancel();
     }
 
@@ -53,7 +53,7 @@ public final class InProcessTransport {
         LISTENERS.values().remove(listener);
     }
 
-    /** Whether a listener of this JVM has the port, and takes calls. */
+    /** Whether a listener in this JVM is bound to the port and accepts requests. */
     public static boolean served(int port) {
         HttpListener listener = LISTENERS.get(port);
         return listener != null && !listener.draining();
@@ -62,10 +62,10 @@ public final class InProcessTransport {
     /**
      * Sends a request.
      *
-     * @param target path and query
-     * @param headers belong to the server from now on
-     * @param certificates the client's chain, leaf first, or none
-     * @return the call, or null when no listener has the port
+     * @param target the path and query
+     * @param headers the request headers, of which the server takes ownership
+     * @param certificates the client's chain, leaf first, or empty
+     * @return the call, or null if no listener is bound to the port
      */
     public static @Nullable Call send(int port, String method, String target, HttpHeaders headers,
             byte[] body, List<X509Certificate> certificates, Receiver receiver) {

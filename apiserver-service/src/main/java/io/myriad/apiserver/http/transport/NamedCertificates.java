@@ -31,19 +31,20 @@ import io.myriad.certificates.CertificateSubject;
 import io.myriad.certificates.CredentialChain;
 
 /**
- * Shows a client the certificate of the name that it asks for, or of the address that it has come to when it names none. Others see
- * the usual one. An engine gets that address as its peer's host, for which a server has no other use. Immutable.
+ * Selects the serving certificate by the client's SNI name or, without one, by the local address it connected to,
+ * falling back to the default certificate. The local address is passed as the engine's peer host, which a server does
+ * not otherwise use. Immutable.
  */
 final class NamedCertificates extends X509ExtendedKeyManager {
     private static final int DNS_NAME = 2;
 
-    /** The usual one first; an alias is a place in this list. */
+    /** All certificates, the default one first. An alias is an index into this list. */
     private final List<CredentialChain> all = new ArrayList<>();
     private final Map<String, CredentialChain> byName = new HashMap<>();
-    /** By the names that certificates are made for, whatever they are given for. */
+    /** Certificates by the names that they contain, regardless of the names they are configured for. */
     private final Map<String, CredentialChain> covering = new HashMap<>();
 
-    /** @param others the first one that has a name counts, before that those for which it was given */
+    /** @param others the SNI certificates; the first match wins, and configured names take precedence */
     NamedCertificates(CredentialChain usual, List<ServerTls.Named> others) {
         all.add(usual);
         others.forEach(other -> all.add(other.credential()));
@@ -62,7 +63,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
         }
     }
 
-    /** An address is none: clients who come to it without asking for a name would get the certificate. */
+    /** Returns the common name unless it is an IP address, which would match clients that send no SNI name. */
     private static List<String> commonNames(X509Certificate certificate) {
         try {
             return Stream.of(CertificateSubject.of(certificate).commonName()).filter(name -> !name.isEmpty())
@@ -84,7 +85,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
         }
     }
 
-    /** For both kinds of engines; what BoringSSL needs of a key is made once. */
+    /** Returns a factory for both the JDK and BoringSSL, which caches BoringSSL's key material. */
     KeyManagerFactory factory() {
         return new OpenSslCachingX509KeyManagerFactory(new SimpleKeyManagerFactory() {
             @Override

@@ -33,9 +33,9 @@ import io.myriad.apiserver.http.stream.FramedChunk;
 
 /** Builds a connection's pipeline once TLS has agreed on a protocol. */
 final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
-    /** A stream takes this much unsent data before it is not writable, and is writable again below a quarter of it. */
+    /** The write buffer water marks of a stream. */
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 << 10, 256 << 10);
-    /** A connection takes whole chunks of a long body at a time. */
+    /** The water marks of a connection, which fit whole chunks of a long body. */
     private static final WriteBufferWaterMark CONNECTION_WATER_MARK = new WriteBufferWaterMark(FramedChunk.BYTES,
             2 * FramedChunk.BYTES);
     private static final int FLUSHES_TOGETHER = 64;
@@ -77,7 +77,7 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
                 .decoderEnforceMaxRstFramesPerWindow(limits.maxResets(), HttpListener.RESET_WINDOW_SECONDS)
                 .gracefulShutdownTimeoutMillis(-1).validateHeaders(true).build();
         pipeline.addLast(codec);
-        // Answers that are ready at the same time share a TLS record and a system call.
+        // Responses that are ready at the same time share a TLS record and a system call.
         pipeline.addLast(new FlushConsolidationHandler(FLUSHES_TOGETHER, true));
         pipeline.addLast(new Http2KeepAlive(listener, codec.connection()));
         pipeline.addLast(new Http2MultiplexHandler(new ChannelInitializer<Channel>() {
@@ -96,8 +96,9 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
     }
 
     /**
-     * Streams of one connection take turns of a frame each. By default Netty weighs them, and gives each a kilobyte: the first
-     * events of many watches then take ten times as many frames.
+     * Builds a codec that schedules the streams of a connection round-robin, one frame each. Netty's default weighted
+     * scheduler allots one kilobyte per stream, which splits the initial events of many watches into ten times as many
+     * frames.
      */
     private static final class CodecBuilder extends Http2FrameCodecBuilder {
         CodecBuilder() {
@@ -109,7 +110,7 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
         }
     }
 
-    /** One large body must not keep the other streams from sending. */
+    /** Enlarges the connection's flow control window, so that one large body cannot block the other streams. */
     private void enlargeConnectionWindow(Http2Connection connection) {
         try {
             connection.local().flowController().incrementWindowSize(connection.connectionStream(),

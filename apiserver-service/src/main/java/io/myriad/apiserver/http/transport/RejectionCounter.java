@@ -8,38 +8,38 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RejectionCounter {
     /** Why a connection was closed or a request ended before it reached a handler. */
     public enum Reason {
-        /** There are as many connections as there may be. */
+        /** The connection limit was reached. */
         CONNECTIONS,
-        /** The server has too much to do: a new connection was not accepted, or an old one closed. */
+        /** The server is overloaded: a new connection was refused, or an existing one was closed. */
         OVERLOAD,
-        /** As many connections as may be are still in their TLS handshake. */
+        /** The limit on concurrent TLS handshakes was reached. */
         HANDSHAKES,
-        /** The TLS handshake did not end in time. */
+        /** The TLS handshake timed out. */
         TLS_TIMEOUT,
         /** The TLS handshake failed. */
         TLS_FAILED,
-        /** A request's head did not end in time. */
+        /** Reading the request headers timed out. */
         HEAD_TIMEOUT,
-        /** A request's head is too large. */
+        /** The request headers are too large. */
         HEAD_TOO_LARGE,
-        /** A request's head makes no sense. */
+        /** The request headers are malformed. */
         HEAD_MALFORMED,
-        /** A request's body did not end in time. */
+        /** Reading the request body timed out. */
         BODY_TIMEOUT,
-        /** A request's body is too large. */
+        /** The request body is too large. */
         BODY_TOO_LARGE,
-        /** The caller's bodies that are still arriving take as much memory as they may. */
+        /** The user's memory budget for partially received bodies is exhausted. */
         BODIES,
-        /** A long body came from somebody whom nobody vouches for. */
+        /** A request with a large body failed authentication. */
         CALLER,
-        /** What came breaks the rules of HTTP/2 or of WebSockets, or asks for more than they are good for. */
+        /** The client violated the HTTP/2 or WebSocket protocol, or exceeded one of their limits. */
         PROTOCOL,
-        /** The client said nothing when it was asked whether it is still there. */
+        /** The client did not answer a keep-alive ping. */
         SILENCE,
-        /** The client did not read the end of its answer in time. */
+        /** The client did not read the end of its response in time. */
         NOT_TAKEN;
 
-        /** As metrics name it. */
+        /** Returns the metric label value. */
         public String label() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }
@@ -57,7 +57,6 @@ public final class RejectionCounter {
         adder(reason).increment();
     }
 
-    /** How often this has happened. */
     public long count(Reason reason) {
         return adder(reason).sum();
     }

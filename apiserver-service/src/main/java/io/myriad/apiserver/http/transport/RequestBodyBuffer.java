@@ -12,7 +12,7 @@ import io.myriad.apiserver.http.overload.BodyBudget;
  * to one event loop.
  */
 final class RequestBodyBuffer {
-    /** Memory taken before any of the body has come, and the most for a caller that is not known. */
+    /** The initial buffer size, which is also the limit for a request that has not been authenticated yet. */
     static final int FIRST_BYTES = 16 << 10;
 
     private static final byte[] NO_BYTES = new byte[0];
@@ -27,7 +27,7 @@ final class RequestBodyBuffer {
         this.budget = budget;
     }
 
-    /** Another request begins. */
+    /** Resets the buffer for a new request. */
     void begin(long announcedLength) {
         drop();
         announced = announcedLength;
@@ -40,7 +40,7 @@ final class RequestBodyBuffer {
 
     boolean isOfUnknown() { return caller.equals(BodyBudget.UNKNOWN); }
 
-    /** Makes room for what has come; false when the caller may not have it. */
+    /** Grows the buffer for received data. Returns false if that exceeds the user's budget. */
     boolean makeRoom(int more) {
         int needed = length + more;
         if (needed <= bytes.length) {
@@ -60,7 +60,7 @@ final class RequestBodyBuffer {
         return true;
     }
 
-    /** Puts the memory on a caller's account; false when that has no room for it. */
+    /** Charges the buffer to an authenticated user. Returns false if that exceeds the user's budget. */
     boolean belongsTo(String name) {
         budget.give(caller, bytes.length);
         caller = name;
@@ -78,7 +78,7 @@ final class RequestBodyBuffer {
         length += more;
     }
 
-    /** The whole body, which is no longer counted. */
+    /** Returns the complete body and releases its reservation. */
     byte[] end() {
         byte[] whole = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
         drop();

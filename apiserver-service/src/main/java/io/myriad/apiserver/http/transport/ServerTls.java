@@ -19,8 +19,8 @@ import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.HttpTls;
 
 /**
- * The server's side of TLS. A client certificate is asked for and accepted from any issuer, because a bad one must end in
- * 401 and not in a broken handshake; authentication verifies the chain.
+ * Creates the server's TLS contexts. A client certificate is requested and accepted from any issuer, because an invalid
+ * one must result in a 401 rather than a failed handshake; authentication verifies the chain.
  */
 public final class ServerTls {
     /** AES-128 first: AES-256 doubles the cost of a large LIST. */
@@ -36,16 +36,16 @@ public final class ServerTls {
     private ServerTls() {}
 
     /**
-     * A certificate for some clients.
+     * An SNI certificate.
      *
-     * @param names which names they ask for, or which addresses they come to; the certificate's own names if empty
+     * @param names the host names or local addresses that select it; if empty, the certificate's own names
      */
     public record Named(CredentialChain credential, List<String> names) {}
 
     /**
-     * A context that shows some clients another certificate than the usual one.
+     * Creates a context with a default certificate and SNI certificates.
      *
-     * @param clientAuthorities are named to clients so that they pick the right certificate
+     * @param clientAuthorities the CAs advertised to clients, so that they pick the right certificate
      */
     public static SslContext from(CredentialChain usual, List<Named> others, List<X509Certificate> clientAuthorities)
             throws SSLException {
@@ -74,7 +74,7 @@ public final class ServerTls {
                 .clientAuth(ClientAuth.OPTIONAL).trustManager(new TakesAny(clientAuthorities)).build();
     }
 
-    /** Takes every client certificate; the handshake still proves that the client has its key. */
+    /** Accepts every client certificate; the handshake still proves that the client has its private key. */
     private static final class TakesAny extends X509ExtendedTrustManager {
         private final X509Certificate[] authorities;
 

@@ -27,9 +27,9 @@ final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /**
-     * Starts forwarding, once the response 101 has been written. On the event loop.
+     * Starts forwarding after the 101 response has been written. On the event loop.
      *
-     * @param backend gets one write for each piece or message, and is closed when the client has left
+     * @param backend receives one write per buffer or message, and is closed when the client disconnects
      */
     static void install(ChannelHandlerContext reader, OutputStream backend) {
         Channel client = reader.channel();
@@ -50,8 +50,8 @@ final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /**
-     * Tells the client that the backend has ended, and lets it close the connection. If the server closed first, anything
-     * that the client still sends would reset the connection, and the output that it has not read yet would be lost.
+     * Half-closes the connection after the backend has finished, and lets the client close it. If the server closed
+     * first, any further data from the client would reset the connection, and its unread output would be lost.
      */
     static void finish(ChannelHandlerContext ctx, long timeoutMillis) {
         SslHandler tls = ctx.pipeline().get(SslHandler.class);

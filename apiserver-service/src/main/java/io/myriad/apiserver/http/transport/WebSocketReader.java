@@ -15,11 +15,11 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 
 /**
- * Reads what the client of a WebSocket sends: pings are answered, messages dropped unless somebody wants them, and its
- * wish to close is followed. What breaks the protocol ends the connection with the code that says so.
+ * Reads the frames of a WebSocket client: answers pings and close frames, and forwards or discards messages. A protocol
+ * violation closes the connection with the corresponding status code.
  */
 final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> {
-    /** A frame is read as a whole, even if nobody wants it. */
+    /** The maximum frame size. A frame is buffered completely, even if it is then discarded. */
     private static final int MAX_FRAME_BYTES = 64 << 10;
     /** Clients send larger inputs in several messages. */
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
@@ -31,9 +31,9 @@ final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> 
     }
 
     /**
-     * Has a connection speak in WebSocket's frames once its answer 101 has been written. On its event loop.
+     * Switches a connection to WebSocket framing after its 101 response has been written. On the event loop.
      *
-     * @param heard whether the next handler gets the client's messages, else nobody
+     * @param heard whether the client's messages are passed to the next handler rather than discarded
      */
     static void install(ChannelHandlerContext reader, boolean heard) {
         ChannelPipeline pipeline = reader.pipeline();
@@ -53,7 +53,7 @@ final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> 
     protected void channelRead0(ChannelHandlerContext ctx, WebSocketFrame frame) {
         switch (frame) {
             case PingWebSocketFrame ping -> {
-                // Who does not read its pongs gets no more of them.
+                // Send no more pongs to a client that does not read them.
                 if (ctx.channel().isWritable()) {
                     ctx.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
                 }
@@ -64,7 +64,7 @@ final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> 
                     .writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE.code(), ""))
                     .addListener(ChannelFutureListener.CLOSE);
             default -> {
-                // SPDY's clients write empty messages, which say nothing.
+                // Skip empty messages, which SPDY clients send.
                 if (heard && frame.content().isReadable()) {
                     ctx.fireChannelRead(frame.content().retain());
                 }

@@ -13,18 +13,18 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
 
 /**
- * The frames that an event loop made last. The watches that wait for the same event are served one after the other, so an
- * event for a thousand of them is encoded twice on each loop, and copied from then on.
+ * A per-event-loop cache of recently encoded watch events. Watches that wait for the same event are served one after
+ * the other, so an event for a thousand of them is encoded twice per loop and then copied.
  */
 final class RecentFrames {
-    /** What is written in the same way for every watch. */
+    /** The encoding parameters that watches must have in common to share a frame. */
     record Form(ServedResource resource, OutputFormat format, boolean delimited) {
         private boolean isSame(Form other) {
             return resource == other.resource && delimited == other.delimited && format.equals(other.format);
         }
     }
 
-    /** @param bytes null until a second watch has needed it: the first events of a watch concern no other */
+    /** @param bytes null until a second watch needs the frame, since initial events are rarely shared */
     private record Frame(CachedObject object, EventType type, Form form, byte @Nullable [] bytes) {}
 
     private static final int KEPT = 16;
@@ -40,12 +40,12 @@ final class RecentFrames {
 
     private RecentFrames() {}
 
-    /** Those of the event loop that calls. */
+    /** Returns the cache of the current event loop. */
     static RecentFrames ofLoop() {
         return OF_LOOP.get();
     }
 
-    /** Appends the frame of an event, which is made unless it is one of the last. */
+    /** Appends the frame of an event, encoding it unless it is cached. */
     void append(CachedObject object, EventType type, Form form, ByteArraySink out, Consumer<ByteArraySink> encoder) {
         int place = (int) object.resourceVersion() & KEPT - 1;
         Frame recent = frames[place];

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
- * What the watches of an event loop have written and their clients have not taken yet. While it is much, each watch sends one
- * event after the other: ten thousand watches that begin at once all have a state to send.
+ * The bytes that the watches of an event loop have written but not yet sent. Above a limit, each watch has only one
+ * event in flight, which bounds memory when 10,000 watches send their initial events at once.
  */
 final class UnsentBytes {
     private static final int MAX_BYTES = 8 << 20;
@@ -25,7 +25,7 @@ final class UnsentBytes {
         return OF_LOOP.get();
     }
 
-    /** Counts what was written, or negatively what has left. Any thread. */
+    /** Adds written bytes, or subtracts sent ones if negative. May be called from any thread. */
     void add(int more) {
         bytes.addAndGet(more);
     }

@@ -70,7 +70,7 @@ public final class WatchFrames {
     public void append(Event event, ByteArraySink out) {
         int before = out.size();
         CachedObject object = event.object();
-        // Tables tell ages, and a webhook's conversion is waited for on another thread.
+        // Not cached: Tables contain ages, and webhook conversions run on another thread.
         if (object == null || format.view() == OutputFormat.View.TABLE || resource.form().convertingBlocks()) {
             encode(event, out);
         } else {

@@ -20,19 +20,19 @@ import io.myriad.metrics.LogMarkers;
  * one flush per connection.
  */
 public final class WatchLoops {
-    /** Something that writes when its turn comes. */
+    /** A watch that writes its pending events when it is scheduled. */
     interface Turn {
         /**
-         * Writes what there is, up to a bound; on the event loop.
+         * Writes a bounded amount of pending events. Runs on the event loop.
          *
-         * @return whether something was written that has to be flushed
+         * @return whether anything was written that must be flushed
          */
         boolean run();
 
-        /** Whose connection is flushed after the turn. */
+        /** Returns the stream whose connection is flushed afterwards. */
         ResponseStream stream();
 
-        /** Whether a turn was asked for and has not begun. */
+        /** Returns the flag that is set while the watch is scheduled but has not run yet. */
         AtomicBoolean asked();
     }
 
@@ -40,7 +40,7 @@ public final class WatchLoops {
 
     private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
 
-    /** Asks for a turn; from any thread, without blocking, as often as one likes. */
+    /** Schedules a watch unless it is already scheduled. May be called from any thread; does not block. */
     void ask(Turn turn) {
         if (turn.asked().compareAndSet(false, true)) {
             loops.computeIfAbsent(turn.stream().loop(), Loop::new).ask(turn);
@@ -66,7 +66,8 @@ public final class WatchLoops {
 
         private void serve() {
             scheduled.set(false);
-            // Only those that asked before: who asks again meanwhile comes with the next task, after other work.
+            // Run only the watches scheduled so far. Rescheduled ones run in the next task, after other work on the
+            // loop.
             for (int left = asking.size(); left > 0; left--) {
                 Turn turn = asking.poll();
                 if (turn == null) {
@@ -78,7 +79,7 @@ public final class WatchLoops {
                         toFlush.put(turn.stream().connection(), turn.stream());
                     }
                 } catch (RuntimeException | Error failure) {
-                    // The client resumes it; the other watches of this loop still get their turns.
+                    // Abort only this watch, which its client resumes; the other watches of this loop still run.
                     LOG.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", failure);
                     turn.stream().abort();
                 }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 public final class WatchRegister {
     private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
 
-    /** Makes a watch that is in the register, and among those that are running, until it ends. */
+    /** Creates a watch that is registered, and counted in {@code running}, until it ends. */
     public WatchResponse add(AtomicInteger running, Function<Runnable, WatchResponse> make) {
         AtomicReference<WatchResponse> self = new AtomicReference<>();
         WatchResponse response = make.apply(() -> {
@@ -26,7 +26,9 @@ public final class WatchRegister {
         return response;
     }
 
-    /** Ends some watches, each with a bookmark from which its client can go on elsewhere, if it takes bookmarks. */
+    /**
+     * Ends the selected watches, each with a final bookmark if it allows bookmarks, so that it can resume elsewhere.
+     */
     public void finish(Predicate<WatchResponse> chosen) {
         for (WatchResponse watch : watches) {
             if (chosen.test(watch)) {

@@ -22,17 +22,17 @@ import io.myriad.apiserver.storage.WatchCursor.Event;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
 
 /**
- * Serves one watch: reads events from a cursor on the connection's event loop whenever there are any and the client
- * can take them. Has neither a thread nor a queue of its own; the cursor of a slow client simply falls behind.
+ * Serves one watch: reads events from a cursor on the connection's event loop whenever there are any and the stream is
+ * writable. Has neither a thread nor a queue of its own; the cursor of a slow client simply falls behind.
  */
 public final class WatchResponse implements WatchLoops.Turn {
     private static final Logger LOG = LoggerFactory.getLogger(WatchResponse.class);
-    /** What one turn writes before other watches get theirs. */
+    /** The number of bytes that a watch writes before it yields to other watches. */
     private static final int TURN_BYTES = 64 << 10;
     private static final int BOOKMARK_SECONDS = 60;
     private static final int BOOKMARK_JITTER_SECONDS = 10;
 
-    /** Where frames are made: one at a time on an event loop, however many watches it serves. */
+    /** The buffer for encoding frames, shared by all watches of an event loop. */
     private static final FastThreadLocal<ByteArraySink> SCRATCH = new FastThreadLocal<>() {
         @Override
         protected ByteArraySink initialValue() {
@@ -56,16 +56,15 @@ public final class WatchResponse implements WatchLoops.Turn {
     private boolean bookmarkDue;
     private boolean ending;
     private final AtomicInteger unsentBytes = new AtomicInteger();
-    /** A turn follows when something of this watch has left. */
+    /** Whether the watch is throttled, so that it is rescheduled when some of its data has been sent. */
     private volatile boolean heldBack;
     private Flow.@Nullable Seats seats;
     private @Nullable Future<?> deadline;
     private @Nullable Future<?> nextBookmark;
 
     /**
-     * @param slowEvents whether choosing events and making frames may wait for others, so that the event loop must not
-     *            do it
-     * @param seats given back when the watch waits for the first time
+     * @param slowEvents whether filtering and encoding events may block, so that it must not run on the event loop
+     * @param seats released when the watch first has to wait
      */
     public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream,
             WatchLoops loops,
@@ -82,12 +81,15 @@ public final class WatchResponse implements WatchLoops.Turn {
         this.ended = ended;
     }
 
-    /** Whether the client can go on elsewhere, and does so: {@code kubectl get --watch} takes no bookmarks, and ends. */
+    /**
+     * Whether the client allows bookmarks, a sign that it resumes ended watches; {@code kubectl get --watch} does
+     * neither.
+     */
     public boolean takesBookmarks() {
         return bookmarks;
     }
 
-    /** Begins to serve; the watch ends by itself after {@code timeoutMillis}. */
+    /** Starts serving; the watch ends after {@code timeoutMillis}. */
     public void start(long timeoutMillis) {
         stream.onWritable(() -> loops.ask(this));
         stream.onClosed(this::close);
@@ -105,7 +107,7 @@ public final class WatchResponse implements WatchLoops.Turn {
 
     private void scheduleBookmark() {
         if (bookmarks) {
-            // At whole seconds of the clock, so that the bookmarks of a connection are sent together.
+            // Align to whole seconds, so that the bookmarks of a connection are sent together.
             long delay = TimeUnit.SECONDS.toNanos((long) BOOKMARK_SECONDS - random.nextInt(BOOKMARK_JITTER_SECONDS))
                     - Math.floorMod(System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
             nextBookmark = stream.loop().schedule(() -> {
@@ -125,7 +127,7 @@ public final class WatchResponse implements WatchLoops.Turn {
 
     @Override
     public boolean run() {
-        // A turn of another watch that was due before this answer's head was written may serve this one too: too early.
+        // A task scheduled for another watch may run this one before its response headers have been written.
         if (!started) {
             return false;
         }
@@ -137,7 +139,7 @@ public final class WatchResponse implements WatchLoops.Turn {
             giveSeatsBack();
             return false;
         }
-        // What there is goes out in one piece, unless the client sees where pieces end.
+        // Batch pending events into one write, unless the protocol needs one message per event.
         int most = stream.keepsPieces() || UnsentBytes.ofThisLoop().areMany() ? 1 : TURN_BYTES;
         ByteArraySink piece = SCRATCH.get();
         piece.size(0);
@@ -163,14 +165,14 @@ public final class WatchResponse implements WatchLoops.Turn {
         return true;
     }
 
-    /** Whether the client can take more; a turn follows when it can. */
+    /** Whether the watch may write now. If not, it is rescheduled when it may. */
     private boolean hasRoom() {
         heldBack = unsentBytes.get() > 0 && UnsentBytes.ofThisLoop().areMany();
-        // All may have left just before it was held back, and nobody would ask for a turn.
+        // Check again: if everything was sent just before heldBack was set, nothing would reschedule the watch.
         return (!heldBack || unsentBytes.get() == 0) && stream.writable();
     }
 
-    /** From now on the watch waits, for events or for its client. */
+    /** Releases the flow control seats once the watch has to wait for events or for its client. */
     private void giveSeatsBack() {
         Flow.Seats held = seats;
         if (held != null) {
@@ -180,8 +182,8 @@ public final class WatchResponse implements WatchLoops.Turn {
     }
 
     /**
-     * Finds the next event and makes its frame on a thread that may wait, one at a time; the loop gets it when it is
-     * there. Meanwhile the cursor belongs to that thread.
+     * Polls and encodes the next event on a thread that may block, then hands the frame to the event loop. That thread
+     * owns the cursor in the meantime.
      */
     private void makeFrame() {
         if (making || over) {
@@ -268,7 +270,7 @@ public final class WatchResponse implements WatchLoops.Turn {
         }
     }
 
-    /** Ends the watch in good order: what is there is sent, then a bookmark from which the client can go on. */
+    /** Ends the watch gracefully: sends the pending events, then a bookmark from which the client can resume. */
     void finish() {
         if (over) {
             return;
@@ -278,7 +280,7 @@ public final class WatchResponse implements WatchLoops.Turn {
             return;
         }
         while (stream.writable() && run() && !over) {
-            // Everything that fits.
+            // Write as many pending events as fit.
         }
         if (!over) {
             if (bookmarks) {
@@ -288,7 +290,7 @@ public final class WatchResponse implements WatchLoops.Turn {
         }
     }
 
-    /** As {@link #finish}, with the next event or else a bookmark, unless a frame is being made already. */
+    /** Like {@link #finish} for blocking events: sends the next event or a bookmark, unless one is being encoded. */
     private void finishSlowly() {
         if (making) {
             end();

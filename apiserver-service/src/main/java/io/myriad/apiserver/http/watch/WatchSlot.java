@@ -11,7 +11,9 @@ public final class WatchSlot {
         this.loops = loops;
     }
 
-    /** The cursor may have events. What comes before {@link #fill} is not lost: a watch asks for a turn when it starts. */
+    /**
+     * Signals that the cursor may have events. Signals before {@link #fill} are not lost, since a watch polls on start.
+     */
     public void ready() {
         WatchResponse current = response;
         if (current != null) {

@@ -19,7 +19,7 @@ import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.cel.ExpressionResult;
 import io.myriad.cel.ExpressionScope;
 
-/** Admission policies and their bindings. */
+/** The strategies of admission policies and their bindings. */
 public final class AdmissionPolicyStrategies {
     private static final int ANNOTATIONS_LIMIT = 20;
     private static final int ANNOTATION_EXPRESSION_LIMIT = 5 * 1024;
@@ -68,7 +68,7 @@ public final class AdmissionPolicyStrategies {
         }).createRules(MatchValidation::name);
     }
 
-    /** What expressions after the variables may name. */
+    /** Validates the policy's variables and returns the CEL scope that includes them. */
     private static ExpressionScope variables(Check variables, ExpressionScope before) {
         ExpressionScope scope = before;
         for (int i = 0; i < variables.size(); i++) {
@@ -158,7 +158,7 @@ public final class AdmissionPolicyStrategies {
 
     private static void mutations(Check spec, ExpressionScope scope) {
         spec.at("matchConstraints").at("resourceRules").items(rule -> rule.at("operations").items(operation -> {
-            // Upstream names no element.
+            // Upstream's error path has no list index.
             Check operations = spec.at("matchConstraints").at("resourceRules").at("operations");
             operations.on(operation.value()).oneOfAlways("*", "CONNECT", "CREATE", "UPDATE");
         }));

@@ -39,7 +39,7 @@ final class MatchValidation {
         }
     }
 
-    /** The reviews that a rule names, which are not admitted. */
+    /** Returns the review resources that a rule matches, which are excluded from admission. */
     static Set<String> reviews(JsonNode rule) {
         Set<String> named = new LinkedHashSet<>();
         for (JsonNode group : rule.path("apiGroups")) {
@@ -51,7 +51,7 @@ final class MatchValidation {
         return named;
     }
 
-    /** Rules are for all scopes when they name none. */
+    /** Defaults the scope of each rule to {@code *}. */
     static void scopes(JsonNode rules) {
         for (JsonNode rule : rules) {
             if (rule instanceof ObjectNode object) {
@@ -87,7 +87,7 @@ final class MatchValidation {
                 return;
             }
             if (slash < 0) {
-                // As upstream, whose last word counts.
+                // As upstream, only the last entry without a subresource determines this.
                 wholeIsNamed[0] = !name.equals("*");
             } else {
                 for (String all : List.of(name.substring(0, slash) + "/*", "*" + name.substring(slash))) {
@@ -106,7 +106,7 @@ final class MatchValidation {
         }
     }
 
-    /** @param scope what the expressions may name */
+    /** @param scope the CEL variables available to the expressions */
     static void conditions(Check conditions, ExpressionScope scope) {
         conditions.fresh().tooMany(CONDITIONS_LIMIT);
         conditions.items(condition -> {

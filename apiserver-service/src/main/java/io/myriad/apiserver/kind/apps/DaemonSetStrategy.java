@@ -19,7 +19,7 @@ import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Daemon sets. */
+/** The strategy of DaemonSets. */
 public final class DaemonSetStrategy implements Strategy {
     /**
      * The annotation that counts template changes; it was {@code spec.templateGeneration} in the oldest API version.

@@ -16,7 +16,7 @@ import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Deployments. */
+/** The strategy of Deployments. */
 public final class DeploymentStrategy implements Strategy {
     @Override
     public void applyDefaults(ObjectNode deployment) {

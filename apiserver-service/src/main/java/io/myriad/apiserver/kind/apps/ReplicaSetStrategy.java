@@ -14,7 +14,7 @@ import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Replica sets. */
+/** The strategy of ReplicaSets. */
 public final class ReplicaSetStrategy implements Strategy {
     @Override
     public void applyDefaults(ObjectNode object) {

@@ -21,7 +21,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 
-/** Stateful sets. */
+/** The strategy of StatefulSets. */
 public final class StatefulSetStrategy implements Strategy {
     private static final String[] IMMUTABLE = {"selector", "serviceName", "podManagementPolicy"};
 

@@ -16,7 +16,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 
-/** Horizontal pod autoscalers, in both versions. */
+/** The strategy of HorizontalPodAutoscalers, in both versions. */
 public final class AutoscalerStrategy {
     private static final long STABILIZATION_LIMIT_SECONDS = 3600;
     private static final long PERIOD_LIMIT_SECONDS = 1800;
@@ -33,7 +33,7 @@ public final class AutoscalerStrategy {
                 .updateRules((check, old) -> {
                     JsonNode before = old.path("spec").path("scaleTargetRef");
                     Check target = check.at("spec").at("scaleTargetRef");
-                    // What was taken once is taken again.
+                    // Ratcheting: ranges that the old Service had are not validated again.
                     boolean same = target.at("apiVersion").is(before.path("apiVersion").stringValue(""))
                             && target.at("kind").is(before.path("kind").stringValue(""));
                     if (!same) {
@@ -112,7 +112,7 @@ public final class AutoscalerStrategy {
         target.at("name").required().named(Names::pathSegment);
     }
 
-    /** Only replication controllers have no group. */
+    /** Requires a group in the scale target's {@code apiVersion}, except for ReplicationControllers. */
     private static void apiVersion(Check spec) {
         Check target = spec.at("scaleTargetRef");
         Check version = target.at("apiVersion");

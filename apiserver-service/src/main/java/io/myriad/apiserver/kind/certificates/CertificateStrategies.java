@@ -18,14 +18,14 @@ import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 
-/** The kinds of the certificates group besides signing requests. */
+/** The strategies of the certificates group, except for CertificateSigningRequests. */
 public final class CertificateStrategies {
     private static final long MIN_SECONDS = 3600;
     private static final long MAX_SECONDS = 91L * 24 * 3600;
     private static final int MAX_BUNDLE_BYTES = 1 << 20;
 
     private static final int SIGNER_DOMAIN_LIMIT = 253;
-    /** A domain, a slash, a namespace, a dot and a name. */
+    /** The maximum length of a signer name: {@code DOMAIN/NAMESPACE.NAME}. */
     private static final int SIGNER_LIMIT = 253 + 1 + 63 + 1 + 253;
 
     private CertificateStrategies() {}
@@ -51,7 +51,7 @@ public final class CertificateStrategies {
                 .named(NameRule.PATH_SEGMENT);
     }
 
-    /** The bundles of a signer are named after it. */
+    /** Validates a ClusterTrustBundle's name, which must start with its signer name if it has one. */
     private static List<String> bundleNameProblems(String name, String signer) {
         String prefix = signer.isEmpty() ? "" : signer.replace('/', ':') + ":";
         if (!name.startsWith(prefix)) {
@@ -88,7 +88,7 @@ public final class CertificateStrategies {
         }
     }
 
-    /** Reports the first wrong part of what dots separate. */
+    /** Validates each dot-separated label and reports the first invalid one. */
     private static void labels(Check signer, String text, Function<String, List<String>> rule) {
         for (String label : text.split("\\.", -1)) {
             List<String> problems = rule.apply(label);
@@ -133,7 +133,7 @@ public final class CertificateStrategies {
                 .notSelectableByNamespace();
     }
 
-    /** A missing text is checked as an empty one. */
+    /** Returns the value as a string node, so that a missing value is validated as empty. */
     private static JsonNode presentText(Check check) {
         return StringNode.valueOf(check.text());
     }

@@ -16,8 +16,8 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 
 /**
- * Certificate signing requests. Their spec never changes; who made one is written by admission. The status belongs to
- * the signer, but for the decision, which only the approval subresource takes.
+ * The strategy of CertificateSigningRequests. The spec is immutable, and admission sets the requester in it. The signer
+ * writes the status, except for the approval conditions, which only the {@code approval} subresource can change.
  */
 public final class SigningRequestStrategy implements Strategy {
     private static final Set<String> USAGES = Set.of("signing", "digital signature", "content commitment",

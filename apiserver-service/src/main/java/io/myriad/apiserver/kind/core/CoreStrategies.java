@@ -27,17 +27,17 @@ import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
-/** The smaller kinds of the core group. */
+/** The strategies of the core kinds that have no class of their own. */
 public final class CoreStrategies {
     private static final int DATA_SIZE_LIMIT_BYTES = 1 << 20;
     private static final List<String> TAINT_EFFECTS = List.of("NoExecute", "NoSchedule", "PreferNoSchedule");
-    /** Types of secrets and the keys that they cannot do without. */
+    /** The required data keys by Secret type. */
     private static final Map<String, List<String>> SECRET_KEYS = Map.of("kubernetes.io/tls",
             List.of("tls.crt", "tls.key"), "kubernetes.io/dockerconfigjson", List.of(".dockerconfigjson"),
             "kubernetes.io/dockercfg", List.of(".dockercfg"), "kubernetes.io/ssh-auth", List.of("ssh-privatekey"));
 
     private static final int FEATURE_LIMIT = 253;
-    /** What a node can do, by the names of the features. */
+    /** The syntax of a name in a node's {@code declaredFeatures}. */
     private static final Pattern FEATURE = Pattern.compile("[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*");
 
     private CoreStrategies() {}
@@ -172,7 +172,7 @@ public final class CoreStrategies {
                     boolean ending = check.at("metadata").at("deletionTimestamp").present();
                     Check phase = check.at("status").at("phase");
                     if (!phase.is(ending ? "Terminating" : "Active")) {
-                        // Upstream names this field by its Go name.
+                        // Upstream's error path uses the Go field name.
                         check.at("status").at("Phase").on(phase.value())
                                 .invalid(
                                         "may only be 'Active' without a deletionTimestamp, and 'Terminating' with one");
@@ -190,7 +190,7 @@ public final class CoreStrategies {
             } else if (cidr.isEmpty() && !spec.path("podCIDRs").isEmpty()) {
                 spec.set("podCIDR", spec.path("podCIDRs").path(0));
             } else if (!cidr.isEmpty() && !spec.path("podCIDRs").path(0).stringValue("").equals(cidr)) {
-                // The older field wins, for clients that know no other.
+                // podCIDR takes precedence over podCIDRs, for clients that only know the former.
                 spec.putArray("podCIDRs").add(cidr);
             }
             if (node.path("status") instanceof ObjectNode status && status.path("allocatable").isEmpty()
@@ -231,7 +231,7 @@ public final class CoreStrategies {
     }
 
     private static void node(Check check) {
-        // Upstream names taints below metadata.
+        // Upstream reports taint errors under metadata.
         Check taints = check.at("metadata").at("taints").on(check.at("spec").at("taints").value());
         taints.items(taint -> {
             taint.at("key").plain().matches(Names::qualifiedName);
@@ -256,7 +256,7 @@ public final class CoreStrategies {
 
     private static void nodeStatus(Check status) {
         for (String amounts : new String[]{"capacity", "allocatable"}) {
-            // Upstream names the resource as if it were a field.
+            // Upstream's error path has the resource name as a field, not as a map key.
             status.at(amounts).value().propertyNames()
                     .forEach(name -> ResourceValidation.amount(status.at(amounts).at(name), name));
         }
@@ -308,7 +308,7 @@ public final class CoreStrategies {
                 subset.at(list).items(address -> {
                     Addresses.endpoint(address.at("ip"));
                     if (Addresses.parse(address.at("ip").text()) == null) {
-                        address.at("ip").invalid("must be a valid IP address"); // upstream's second rule
+                        address.at("ip").invalid("must be a valid IP address"); // upstream reports a second error
                     }
                     address.at("hostname").named(Names::dns1123Label);
                     address.at("nodeName").matches(Names::dns1123Subdomain);

@@ -17,7 +17,7 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.QuotaResources;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 
-/** ResourceQuotas and LimitRanges. */
+/** The strategies of ResourceQuotas and LimitRanges. */
 public final class QuotaStrategies {
     private static final List<Set<String>> CONFLICTING = List.of(Set.of("BestEffort", "NotBestEffort"),
             Set.of("Terminating", "NotTerminating"));

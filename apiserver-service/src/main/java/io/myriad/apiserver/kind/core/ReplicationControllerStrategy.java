@@ -20,8 +20,8 @@ public final class ReplicationControllerStrategy {
     private ReplicationControllerStrategy() {}
 
     /**
-     * Upstream labels a workload like its pods when it has no labels of its own. Both share them, so that the workload also gets
-     * those that are added for its selector.
+     * Defaults a workload's labels to those of its pod template. As upstream, both share one map, so the workload also
+     * gets the labels generated for its selector.
      */
     public static Strategy create() {
         return DeclaredStrategy.withStatus().generation().named(NameRule.FINAL_SUBDOMAIN).defaults(object -> {

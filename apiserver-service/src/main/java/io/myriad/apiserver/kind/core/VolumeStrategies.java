@@ -28,14 +28,14 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
-/** PersistentVolumes and PersistentVolumeClaims. */
+/** The strategies of PersistentVolumes and PersistentVolumeClaims. */
 public final class VolumeStrategies {
     private static final Set<String> MOUNTED_WITH_OPTIONS = Set.of("gcePersistentDisk", "awsElasticBlockStore",
             "glusterfs", "nfs", "rbd", "quobyte", "iscsi", "cinder", "cephfs", "azureFile", "vsphereVolume",
             "azureDisk", "photonPersistentDisk");
     private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
     private static final String OPTIONS_ANNOTATION = "volume.beta.kubernetes.io/mount-options";
-    /** Sources that no kubelet has any more, and since when. */
+    /** The warnings for volume plugins that have been removed from the kubelet. */
     private static final Map<String, String> GONE = Map.of("cephfs", "deprecated in v1.28, non-functional in v1.31+",
             "photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+", "scaleIO",
             "deprecated in v1.16, non-functional in v1.22+", "storageos",
@@ -128,7 +128,7 @@ public final class VolumeStrategies {
         if (shrinks && size.compareTo(amount(old.path("status").path("capacity").path("storage"))) <= 0) {
             storage.forbidden("field can not be less than status.capacity");
         }
-        // Upstream names the field without the spec.
+        // Upstream's error path omits "spec".
         check.at("volumeMode").on(spec.at("volumeMode").value()).unchanged(before.path("volumeMode"));
         Check attributes = spec.at("volumeAttributesClassName");
         if (old.path("status").hasNonNull("currentVolumeAttributesClassName") && attributes.empty()) {
@@ -205,7 +205,7 @@ public final class VolumeStrategies {
         return now.toString();
     }
 
-    /** Clients that change the phase need not set its time. */
+    /** Sets {@code lastPhaseTransitionTime} when a client changes the phase without setting it. */
     private static void transition(ObjectNode volume, ObjectNode old, InstantSource clock) {
         String field = "lastPhaseTransitionTime";
         ObjectNode status = Defaults.object(volume, "status");
@@ -253,7 +253,7 @@ public final class VolumeStrategies {
         }
     }
 
-    /** A volume written into an attachment: of a CSI driver, and of no claim. */
+    /** Validates the {@code inlineVolumeSpec} of a VolumeAttachment: a CSI volume without a claim. */
     public static void inline(Check spec) {
         for (String field : new String[]{"claimRef", "nodeAffinity"}) {
             if (spec.at(field).present()) {
@@ -284,7 +284,7 @@ public final class VolumeStrategies {
         ClaimValidation.accessModes(spec.at("accessModes"));
         String source = VolumeSourceValidation.only(spec, VolumeSourceValidation.PERSISTENT);
         if (source != null) {
-            // Upstream names this one otherwise.
+            // Upstream's error path uses a different name for this source.
             Check place = source.equals("gcePersistentDisk") ? spec.at("persistentDisk") : spec.at(source);
             VolumeSourceValidation.validate(place.on(spec.at(source).value()), source, true, name);
         }
@@ -323,7 +323,7 @@ public final class VolumeStrategies {
             spec.at("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
                     + Difference.between("PersistentVolumeSource", before, now));
         }
-        // Upstream names the fields without the spec.
+        // Upstream's error paths omit "spec".
         check.at("volumeMode").on(spec.at("volumeMode").value()).unchanged(old.path("spec").path("volumeMode"));
         if (old.path("spec").hasNonNull("nodeAffinity")) {
             check.at("nodeAffinity").on(spec.at("nodeAffinity").value())

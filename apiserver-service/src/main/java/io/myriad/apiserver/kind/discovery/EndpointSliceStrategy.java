@@ -55,7 +55,7 @@ public final class EndpointSliceStrategy {
             ports.unique("name", port -> port.path("name").stringValue(""));
         }).createRules(EndpointSliceStrategy::endpoints).updateRules((check, old) -> {
             check.at("addressType").fresh().unchanged(old.path("addressType"));
-            // Endpoints that were taken once are taken again.
+            // Ratcheting: unchanged endpoints are not validated again.
             if (!check.at("endpoints").value().equals(old.path("endpoints"))) {
                 endpoints(check);
             }
@@ -127,7 +127,7 @@ public final class EndpointSliceStrategy {
         }
     }
 
-    /** A whole domain name, of two labels at least. */
+    /** Validates a fully qualified domain name, which has at least two labels. */
     private static void domain(Check address) {
         String text = address.required().text();
         String name = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;

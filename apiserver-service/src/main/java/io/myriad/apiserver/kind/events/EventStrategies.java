@@ -13,7 +13,7 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 
-/** Events, which the core group and {@code events.k8s.io} serve with other names. Errors use those of the core group. */
+/** The strategies of Events in the core group and in {@code events.k8s.io}. Errors use the core group's field names. */
 public final class EventStrategies {
     private static final int TEXT_LIMIT = 128;
     private static final int NOTE_LIMIT = 1024;
@@ -28,7 +28,7 @@ public final class EventStrategies {
 
     private EventStrategies() {}
 
-    /** @param seconds how long events are kept */
+    /** @param seconds the time to live of Events */
     public static Strategy core(long seconds) {
         return eventWith(seconds,
                 check -> common(check, check.at("involvedObject"), check.at("reportingComponent"),

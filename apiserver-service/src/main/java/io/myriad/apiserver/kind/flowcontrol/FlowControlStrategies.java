@@ -14,7 +14,7 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** FlowSchemas and PriorityLevelConfigurations. */
+/** The strategies of FlowSchemas and PriorityLevelConfigurations. */
 public final class FlowControlStrategies {
     private static final int PRECEDENCE_LIMIT = 10_000;
     private static final int QUEUES_LIMIT = 10_000_000;
@@ -139,7 +139,7 @@ public final class FlowControlStrategies {
         return before.contains("*") ? List.of("wildcard can only do suffix matching") : List.of();
     }
 
-    /** Conditions of flow control are looser than others. */
+    /** Validates flow control conditions, which only need non-empty, unique types. */
     private static void conditionTypes(Check check) {
         Check conditions = check.at("status").at("conditions");
         conditions.items(condition -> condition.at("type").required());
@@ -170,7 +170,7 @@ public final class FlowControlStrategies {
                 ObjectNode fixed = (ObjectNode) fixed("prioritylevelconfigurations", name);
                 JsonNode given = spec.value().deepCopy();
                 if (name.equals("exempt") && given instanceof ObjectNode exempt) {
-                    // Its shares may be changed.
+                    // The exempt configuration of the mandatory level may be changed.
                     exempt.set("exempt", fixed.path("exempt"));
                 }
                 if (!given.equals(fixed)) {

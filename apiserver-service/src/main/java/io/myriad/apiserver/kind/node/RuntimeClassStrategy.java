@@ -24,7 +24,7 @@ public final class RuntimeClassStrategy {
         return DeclaredStrategy.plain().conditionalUpdates().rules(check -> {
             Check handler = check.at("handler");
             handler.required().named(Names::dns1123Label);
-            // Upstream names the overhead as if it were a limit.
+            // Upstream reports overhead errors under overhead.limits.
             Check overhead = check.at("overhead");
             ResourceValidation.amounts(overhead.at("limits").on(overhead.at("podFixed").value()));
             LabelValidation.labels(check.at("scheduling").at("nodeSelector"));

@@ -19,7 +19,7 @@ final class CapacityPolicyValidation {
 
     private CapacityPolicyValidation() {}
 
-    /** @param capacity what there is */
+    /** @param capacity the device's total capacity */
     static void validate(Check policy, Check capacity) {
         Check values = policy.at("validValues");
         Check range = policy.at("validRange");

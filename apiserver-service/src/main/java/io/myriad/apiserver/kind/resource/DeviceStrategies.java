@@ -23,7 +23,7 @@ import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 
-/** Dynamic resource allocation. */
+/** The strategies of the dynamic resource allocation kinds. */
 public final class DeviceStrategies {
     private static final int CONFIGURATIONS_LIMIT = 32;
     private static final int CONDITIONS_LIMIT = 8;
@@ -123,7 +123,7 @@ public final class DeviceStrategies {
         tolerationDefaults(request);
     }
 
-    /** Of a request, or of a device that was allocated for it. */
+    /** Defaults the tolerations of a device request or allocation result. */
     private static void tolerationDefaults(JsonNode tolerating) {
         for (JsonNode toleration : tolerating.path("tolerations")) {
             if (toleration instanceof ObjectNode object) {

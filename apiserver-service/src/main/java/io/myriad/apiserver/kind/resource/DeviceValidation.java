@@ -52,7 +52,7 @@ final class DeviceValidation {
     static void qualifiedName(Check place, String name) {
         String[] parts = name.split("/", -1);
         if (parts.length > 2) {
-            return; // As upstream, which looks at names with one slash at most.
+            return; // Upstream does not validate names with more than one slash.
         }
         if (parts.length == 2) {
             if (parts[0].isEmpty()) {
@@ -93,7 +93,7 @@ final class DeviceValidation {
         });
     }
 
-    /** What a driver is told about devices. */
+    /** Validates the opaque driver configuration of a device. */
     static void configuration(Check configuration) {
         Check opaque = configuration.at("opaque");
         if (!opaque.present()) {
@@ -109,7 +109,7 @@ final class DeviceValidation {
         }
     }
 
-    /** An object of any form. */
+    /** Validates an arbitrary JSON object against a size limit. */
     static void object(Check object, int limit) {
         if (object.value().toString().getBytes(StandardCharsets.UTF_8).length > limit) {
             object.add(FieldError.tooLong(object.path(), limit));

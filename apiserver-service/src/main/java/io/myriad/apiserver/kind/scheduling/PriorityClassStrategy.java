@@ -19,7 +19,7 @@ public final class PriorityClassStrategy {
     public static Strategy create() {
         return DeclaredStrategy.plain()
                 .defaults(object -> Defaults.optionalText(object, "preemptionPolicy", "PreemptLowerPriority"))
-                // Upstream gives it a generation, and never counts on.
+                // Upstream sets the generation to 1 and never increments it.
                 .onCreate(object -> Defaults.object(object, "metadata").put("generation", 1)).createRules(check -> {
                     if (check.at("metadata").at("name").text().startsWith("system-")) {
                         systemPriority(check);
@@ -36,7 +36,7 @@ public final class PriorityClassStrategy {
                 });
     }
 
-    /** Only classes that the server itself makes have such names. */
+    /** Allows the prefix {@code system-} only for the built-in system priority classes. */
     private static void systemPriority(Check priority) {
         String name = priority.at("metadata").at("name").text();
         Long value = SYSTEM_PRIORITIES.get(name);

@@ -22,7 +22,7 @@ import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
 import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
-/** The kinds of the storage group. */
+/** The strategies of the {@code storage.k8s.io} kinds. */
 public final class StorageStrategies {
     private static final long TOKEN_SECONDS_MIN = 600;
     private static final long TOKEN_SECONDS_MAX = 1L << 32;
@@ -153,7 +153,7 @@ public final class StorageStrategies {
             spec.at("attachedRequired").on(spec.at("attachRequired").value())
                     .unchanged(old.path("spec").path("attachRequired"));
         }).onUpdate((driver, old) -> {
-            // A new driver has no generation; every change counts one up.
+            // A new CSIDriver has no generation; each spec change increments it.
             if (!TreeComparison.same(driver.path("spec"), old.path("spec"))) {
                 Defaults.object(driver, "metadata").put("generation",
                         old.path("metadata").path("generation").longValue(0) + 1);
@@ -195,7 +195,7 @@ public final class StorageStrategies {
     private static void topologyKeys(Check driver) {
         Set<String> keys = new HashSet<>();
         driver.at("topologyKeys").items(key -> {
-            // Upstream names the driver alone.
+            // Upstream reports topology key errors at the path of the driver.
             Check at = driver.fresh().on(key.value());
             if (key.empty()) {
                 at.fresh().add(FieldError.required(driver.path(), ""));

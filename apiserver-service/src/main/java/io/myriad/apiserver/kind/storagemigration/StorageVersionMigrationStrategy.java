@@ -10,7 +10,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ConditionValidation;
 
-/** StorageVersionMigrations. */
+/** The strategy of StorageVersionMigrations. */
 public final class StorageVersionMigrationStrategy {
     private static final List<String> ENDS = List.of("Succeeded", "Failed");
 

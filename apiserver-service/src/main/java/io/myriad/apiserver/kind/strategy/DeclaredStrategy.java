@@ -21,10 +21,10 @@ import io.myriad.apiserver.kind.validation.NameRule;
  * immutable.
  */
 public final class DeclaredStrategy implements Strategy {
-    /** Looks at an update: the new object as a check, and the old one. */
+    /** Validates an update, given a check of the new object and the old object. */
     public interface UpdateRule extends BiConsumer<Check, ObjectNode> {}
 
-    /** What is said of an object, given the one that it replaces, or null. */
+    /** Returns the warnings for an object; {@code old} is null on a create. */
     public interface Warnings {
         List<String> of(ObjectNode object, @Nullable ObjectNode old);
     }
@@ -51,12 +51,12 @@ public final class DeclaredStrategy implements Strategy {
     private Warnings warnings = (object, old) -> List.of();
     private ToLongFunction<ObjectNode> timeToLive = object -> 0;
 
-    /** A kind whose status, if any, is written along with the rest. */
+    /** Returns a strategy for a kind without a status subresource. */
     public static DeclaredStrategy plain() {
         return new DeclaredStrategy();
     }
 
-    /** A kind whose status is written by the status subresource alone. */
+    /** Returns a strategy for a kind whose status can only be written through the status subresource. */
     public static DeclaredStrategy withStatus() {
         DeclaredStrategy strategy = new DeclaredStrategy();
         strategy.status = true;
@@ -78,7 +78,7 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
-    /** Updates must say which version they replace. */
+    /** Requires a resource version on updates. */
     public DeclaredStrategy conditionalUpdates() {
         unconditionalUpdates = false;
         return this;
@@ -89,13 +89,13 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
-    /** The time that holders renew. */
+    /** Sets the path of the renewal timestamp; see {@link Strategy#renewedTime}. */
     public DeclaredStrategy renewed(String... path) {
         renewed = List.of(path);
         return this;
     }
 
-    /** Conditions have times of heartbeats. */
+    /** Declares that conditions have heartbeat times; see {@link Strategy#hasHeartbeats}. */
     public DeclaredStrategy heartbeats() {
         heartbeats = true;
         return this;
@@ -106,25 +106,25 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
-    /** Removes the fields of features that are off. */
+    /** Sets the function that drops the fields of disabled feature gates. */
     public DeclaredStrategy drops(Consumer<ObjectNode> remover) {
         disabled = remover;
         return this;
     }
 
-    /** What creation resets besides the status. */
+    /** Sets the function that prepares a new object, in addition to clearing its status. */
     public DeclaredStrategy onCreate(Consumer<ObjectNode> setter) {
         creation = setter;
         return this;
     }
 
-    /** What an update keeps besides the status. */
+    /** Sets the function that prepares an update, in addition to preserving the status. */
     public DeclaredStrategy onUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
         update = setter;
         return this;
     }
 
-    /** What a write of the status sets besides what was sent. */
+    /** Sets the function that prepares a status update. */
     public DeclaredStrategy onStatusUpdate(BiConsumer<ObjectNode, ObjectNode> setter) {
         statusUpdate = setter;
         return this;
@@ -135,7 +135,7 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
-    /** What holds for new objects besides. */
+    /** Sets additional validation for creates. */
     public DeclaredStrategy createRules(Consumer<Check> check) {
         createRules = check;
         return this;
@@ -146,30 +146,30 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
-    /** What a write of the status must keep to. */
+    /** Sets the validation of status updates. */
     public DeclaredStrategy statusRules(UpdateRule check) {
         statusRules = check;
         return this;
     }
 
-    /** A write of the status changes no labels, annotations, finalizers or owners. */
+    /** Makes status updates preserve labels, annotations, finalizers and owner references. */
     public DeclaredStrategy statusKeepsMetadata() {
         statusKeepsMetadata = true;
         return this;
     }
 
-    /** Field selectors may not name the namespace. */
+    /** Disallows {@code metadata.namespace} in field selectors. */
     public DeclaredStrategy notSelectableByNamespace() {
         byNamespace = false;
         return this;
     }
 
-    /** What clients are told about an object that is accepted all the same. */
+    /** Sets the function that returns warnings for a valid object. */
     public DeclaredStrategy warns(Function<ObjectNode, List<String>> texts) {
         return warnsOfChange((object, old) -> texts.apply(object));
     }
 
-    /** As {@link #warns}, for what is said once only. */
+    /** Like {@link #warns}, for warnings that depend on the old object. */
     public DeclaredStrategy warnsOfChange(Warnings texts) {
         warnings = texts;
         return this;

@@ -19,7 +19,7 @@ public final class Defaults {
         }
     }
 
-    /** For texts that upstream keeps as pointers: an empty one is a value, and a wrong one mostly. */
+    /** Defaults a string that is a pointer upstream: only if it is absent, not if it is empty. */
     public static void optionalText(ObjectNode object, String field, String value) {
         if (absent(object, field)) {
             object.put(field, value);
@@ -32,7 +32,7 @@ public final class Defaults {
         }
     }
 
-    /** For numbers that upstream keeps as plain values: zero is absent too. */
+    /** Defaults a number that is not a pointer upstream: if it is absent or zero. */
     public static void positive(ObjectNode object, String field, long value) {
         if (absent(object, field) || object.path(field).longValue(1) == 0) {
             object.put(field, value);
@@ -45,12 +45,15 @@ public final class Defaults {
         }
     }
 
-    /** The object of a field, made when absent. */
+    /** Returns the object in a field, creating it if it is absent. */
     public static ObjectNode object(ObjectNode object, String field) {
         return object.path(field) instanceof ObjectNode found ? found : object.putObject(field);
     }
 
-    /** Rounds amounts finer than a thousandth up. Each list of amounts of the core kinds is treated so. */
+    /**
+     * Rounds the quantities in these resource lists up to milli precision, as upstream does for every core
+     * ResourceList.
+     */
     public static void amounts(JsonNode object, String... lists) {
         for (String list : lists) {
             if (object.path(list) instanceof ObjectNode amounts) {
@@ -71,7 +74,7 @@ public final class Defaults {
         return !object.hasNonNull(field);
     }
 
-    /** Takes over what a write of the status may not change of the metadata. */
+    /** Restores the metadata that a status update may not change from the old object. */
     public static void keepMetadata(ObjectNode object, JsonNode old) {
         ObjectNode metadata = object(object, "metadata");
         for (String field : new String[]{"annotations", "labels", "finalizers", "ownerReferences", "generation",
@@ -80,7 +83,7 @@ public final class Defaults {
         }
     }
 
-    /** Makes {@code field} what it is in {@code old}, absent included. */
+    /** Copies {@code field} from {@code old}, or removes it if it is absent there. */
     public static void keep(ObjectNode object, JsonNode old, String field) {
         JsonNode before = old.get(field);
         if (before == null) {

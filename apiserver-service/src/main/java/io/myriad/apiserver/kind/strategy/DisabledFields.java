@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes the fields of pods that belong to features that are off. */
+/** Drops the pod fields of disabled feature gates. */
 public final class DisabledFields {
     private static final String[] CONTAINER_LISTS = {"initContainers", "containers", "ephemeralContainers"};
     /** The obsolete annotations for init containers. */
@@ -15,14 +15,14 @@ public final class DisabledFields {
 
     private DisabledFields() {}
 
-    /** Removes fields of an object, if it is one. */
+    /** Removes fields from a value if it is an object. */
     public static void drop(JsonNode value, String... fields) {
         if (value instanceof ObjectNode object) {
             object.remove(List.of(fields));
         }
     }
 
-    /** Of a pod, or of a template for pods. */
+    /** Drops the disabled fields of a pod or pod template. */
     public static void dropFromPod(JsonNode pod) {
         drop(pod.path("metadata").path("annotations"), CONTAINER_ANNOTATIONS);
         JsonNode spec = pod.path("spec");

@@ -6,7 +6,7 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 
-/** Warnings for IPv6 addresses and ranges that are valid, but not written as tools write them. */
+/** Warnings for IPv6 addresses and CIDRs that are valid but not in canonical form (RFC 5952). */
 public final class AddressWarnings {
     private AddressWarnings() {}
 
@@ -29,7 +29,7 @@ public final class AddressWarnings {
                 : List.of(start + "\"" + text + "\" should be in RFC 5952 canonical format (\"" + canonical + "\")");
     }
 
-    /** Of a list of addresses, or of objects that have one in {@code ip}. */
+    /** Returns the warnings for a list of addresses, or of objects with an {@code ip} field. */
     public static List<String> ofAddresses(String at, JsonNode addresses) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {

@@ -18,7 +18,7 @@ public final class Addresses {
     private static final String NOT_IP = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
     private static final String NOT_CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
-    /** A range: its first address and how many leading bits all its addresses share. */
+    /** A parsed CIDR: an address and a prefix length. */
     public record Range(InetAddress base, int prefixLength) {
         public boolean contains(Range other) {
             int bits = base.getAddress().length * 8;
@@ -40,7 +40,7 @@ public final class Addresses {
 
     private Addresses() {}
 
-    /** The address, or null when the text is none. */
+    /** Parses an IP address. Returns null if it is malformed. */
     public static @Nullable InetAddress parse(String text) {
         if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
             return null;
@@ -52,7 +52,7 @@ public final class Addresses {
         }
     }
 
-    /** The one form that tools write: of IPv6, the lower-case, shortest one. */
+    /** Returns the canonical form of an address; for IPv6, lower-case and shortest (RFC 5952). */
     public static String canonical(InetAddress address) {
         return InetAddresses.toAddrString(address);
     }
@@ -66,7 +66,7 @@ public final class Addresses {
         return isV6(text) ? "IPv6" : "IPv4";
     }
 
-    /** The range, or null when the text is none. */
+    /** Parses a CIDR. Returns null if it is malformed. */
     public static @Nullable Range parseRange(String text) {
         int slash = text.indexOf('/');
         InetAddress base = slash < 0 ? null : parse(text.substring(0, slash));
@@ -77,34 +77,34 @@ public final class Addresses {
         return length > base.getAddress().length * 8 ? null : new Range(base, length);
     }
 
-    /** An address, when there is any text. */
+    /** Validates an IP address, unless the value is empty. */
     public static Check ip(Check check) {
         return check.named(Addresses::problems);
     }
 
-    /** Why a text is no address; nothing for one. */
+    /** Returns the errors for an invalid IP address; empty if it is valid. */
     public static List<String> problems(String text) {
         return parse(text) == null ? List.of(NOT_IP) : List.of();
     }
 
-    /** As {@link #problems}, for a field whose IP family matters. */
+    /** Like {@link #problems}, but also rejects IPv4-mapped IPv6 addresses, whose family is ambiguous. */
     public static List<String> unmappedProblems(String text) {
         return isV6(text) && parse(text) instanceof Inet4Address
                 ? List.of("must not be an IPv4-mapped IPv6 address")
                 : problems(text);
     }
 
-    /** A range, when there is any text. */
+    /** Validates a CIDR, unless the value is empty. */
     public static Check cidr(Check check) {
         return check.named(Addresses::rangeProblems);
     }
 
-    /** Why a text is no range; nothing for one. */
+    /** Returns the errors for an invalid CIDR; empty if it is valid. */
     public static List<String> rangeProblems(String text) {
         return parseRange(text) == null ? List.of(NOT_CIDR) : List.of();
     }
 
-    /** Why a text is no subnet; nothing for one. */
+    /** Returns the errors for a CIDR that is invalid or has host bits set; empty if it is a valid subnet. */
     public static List<String> subnetProblems(String text) {
         Range range = parseRange(text);
         return range == null
@@ -112,13 +112,13 @@ public final class Addresses {
                 : range.isSubnet() ? List.of() : List.of("must not have bits set beyond the prefix length");
     }
 
-    /** Why a text is no subnet in the one form that tools write; nothing for one. */
+    /** Like {@link #subnetProblems}, but also requires the canonical form. */
     public static List<String> canonicalSubnetProblems(String text) {
         List<String> problems = subnetProblems(text);
         return problems.isEmpty() ? interfaceProblems(text) : problems;
     }
 
-    /** Why a text is no address of an interface, which comes with its range's length; nothing for one. */
+    /** Returns the errors for an invalid interface address, which has a prefix length; empty if it is valid. */
     public static List<String> interfaceProblems(String text) {
         Range range = parseRange(text);
         if (range == null) {
@@ -128,7 +128,7 @@ public final class Addresses {
         return text.equals(canonical) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
     }
 
-    /** An address that can be reached from elsewhere: not unspecified, loopback, link-local or multicast. */
+    /** Validates an endpoint address, which must not be unspecified, loopback, link-local or multicast. */
     public static void endpoint(Check check) {
         InetAddress address = parse(check.text());
         if (address == null) {

@@ -25,7 +25,7 @@ public final class Certificates {
 
     private Certificates() {}
 
-    /** What is wrong with the certificate and key of a secret's data, for a warning. */
+    /** Returns warnings if the certificate and key of a TLS Secret are not a valid pair. */
     public static List<String> pairProblems(JsonNode data) {
         String certificates = decoded(data.path("tls.crt").stringValue(""));
         if (!certificates.contains("-----BEGIN " + CERTIFICATE + "-----")) {
@@ -53,7 +53,7 @@ public final class Certificates {
         return certificates.stream().allMatch(block -> block.certificate() != null) ? certificates.size() : 0;
     }
 
-    /** What is wrong with PEM text that should name trust anchors, in upstream's words. */
+    /** Validates the PEM trust anchors of a ClusterTrustBundle, with upstream's messages. */
     public static List<String> anchorProblems(String pem) {
         List<String> problems = new ArrayList<>();
         Map<ByteBuffer, List<Integer>> anchors = new LinkedHashMap<>();
@@ -93,7 +93,7 @@ public final class Certificates {
         }
     }
 
-    /** What is wrong with the PEM text of an issued certificate, or null. */
+    /** Validates an issued PEM certificate chain. Returns the error, or null. */
     public static @Nullable String chainProblem(String pem) {
         List<PemBlock> blocks = PemBlock.all(pem);
         for (PemBlock block : blocks) {
@@ -110,7 +110,7 @@ public final class Certificates {
         return blocks.isEmpty() ? "must contain at least one CERTIFICATE PEM block" : null;
     }
 
-    /** What is wrong with the PEM text of a certificate request, including its signature; or null. */
+    /** Validates a PEM certificate request, including its signature. Returns the error, or null. */
     public static @Nullable String requestProblem(String pem) {
         List<PemBlock> blocks = PemBlock.all(pem);
         if (blocks.isEmpty() || !blocks.getFirst().type().equals("CERTIFICATE REQUEST")) {
@@ -126,7 +126,7 @@ public final class Certificates {
         }
     }
 
-    /** The text behind base64, or empty when it is none. */
+    /** Decodes base64. Returns an empty string if it is malformed. */
     public static String decoded(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);

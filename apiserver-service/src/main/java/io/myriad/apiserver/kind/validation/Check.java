@@ -41,12 +41,12 @@ public final class Check {
         this.value = value;
     }
 
-    /** The whole object; paths start without a dot. */
+    /** Returns a check of the root object, whose path is empty. */
     public static Check of(JsonNode object, List<FieldError> errors) {
         return new Check(errors, null, "", false, object);
     }
 
-    /** The value of a field. */
+    /** Returns a check of a field. */
     public Check at(String field) {
         return new Check(errors, this, field, false, value.path(field));
     }
@@ -56,36 +56,36 @@ public final class Check {
         return at(first).at(second);
     }
 
-    /** The value of a map's key. */
+    /** Returns a check of a map entry. */
     public Check key(String key) {
         return new Check(errors, this, key, true, value.path(key));
     }
 
-    /** An element of a list. */
+    /** Returns a check of a list element. */
     public Check item(int index) {
         return new Check(errors, this, index, true, value.path(index));
     }
 
-    /** Every element of a list, in order. */
+    /** Applies a rule to every element of a list, in order. */
     public void items(Consumer<Check> rule) {
         for (int i = 0; i < value.size(); i++) {
             rule.accept(item(i));
         }
     }
 
-    /** Every element of a list that is not too long; the elements of a longer one are not looked at. */
+    /** Reports a list with more than {@code max} elements; otherwise applies a rule to every element. */
     public void items(int max, Consumer<Check> rule) {
         if (tooMany(max).passed()) {
             items(rule);
         }
     }
 
-    /** Every entry of a map, in order; the check's path ends in the key in brackets. */
+    /** Applies a rule to every entry of a map, in order. Each path ends with the key in brackets. */
     public void entries(java.util.function.BiConsumer<String, Check> rule) {
         entries(Integer.MAX_VALUE, rule);
     }
 
-    /** The same, with the middle of keys that are longer than {@code shown} left out of the path. */
+    /** Applies a rule to every entry of a map, abbreviating keys longer than {@code shown} in the paths. */
     public void entries(int shown, java.util.function.BiConsumer<String, Check> rule) {
         for (String key : value.propertyNames()) {
             rule.accept(key, new Check(errors, this, abbreviated(key, shown), true, value.path(key)));
@@ -99,18 +99,18 @@ public final class Check {
                 : key.substring(0, (kept + 1) / 2) + "..." + key.substring(key.length() - kept / 2);
     }
 
-    /** Whether there is a value: not absent, not null. */
+    /** Whether the value is present and not null. */
     public boolean present() {
         return !value.isMissingNode() && !value.isNull();
     }
 
-    /** Whether there is nothing but what Go gives to fields that are not sent: empty texts, 0, false. */
+    /** Whether the value is Go's zero value: absent, empty, 0, false, or a struct of zero values. */
     public boolean zero() {
         return empty() || value.isNumber() && number() == 0 || value.isBoolean() && !isTrue()
                 || value.isObject() && value.propertyNames().stream().allMatch(field -> at(field).zero());
     }
 
-    /** Whether there is nothing, or only an empty text, list or map. */
+    /** Whether the value is absent or an empty string, list or map. */
     public boolean empty() {
         return !present() || value.isString() && value.stringValue().isEmpty()
                 || value.isContainer() && value.isEmpty();
@@ -120,7 +120,7 @@ public final class Check {
         return value;
     }
 
-    /** The path of the value, put together when there is something to say about it. */
+    /** Returns the field path, which is built only when an error needs it. */
     public String path() {
         if (parent == null) {
             return "";
@@ -129,12 +129,12 @@ public final class Check {
         return bracketed ? around + "[" + step + "]" : around.isEmpty() ? step.toString() : around + "." + step;
     }
 
-    /** The text, or empty. */
+    /** Returns the string value, or empty. */
     public String text() {
         return value.stringValue("");
     }
 
-    /** The whole number, or 0. */
+    /** Returns the integer value, or 0. */
     public long number() {
         return value.longValue(0);
     }
@@ -149,7 +149,7 @@ public final class Check {
         return value.size();
     }
 
-    /** There must be something. */
+    /** Requires a non-empty value. */
     public Check required() {
         return required("");
     }
@@ -161,7 +161,7 @@ public final class Check {
         return this;
     }
 
-    /** One of these texts, when there is any. */
+    /** Requires one of these strings, unless the value is empty. */
     public Check oneOf(String... supported) {
         return oneOf(List.of(supported));
     }
@@ -173,12 +173,12 @@ public final class Check {
         return this;
     }
 
-    /** One of these texts, for fields that upstream keeps as pointers: an empty text is one too. */
+    /** Requires one of these strings if the field is present, even if empty. For upstream's pointer fields. */
     public Check oneOfWhenPresent(String... supported) {
         return present() ? oneOfAlways(supported) : this;
     }
 
-    /** One of these texts, and there must be one. Upstream says of a missing one that it is not supported. */
+    /** Requires one of these strings. As upstream, a missing value is reported as unsupported. */
     public Check oneOfAlways(String... supported) {
         if (!List.of(supported).contains(text())) {
             add(FieldError.notSupported(path(), text(), List.of(supported)));
@@ -186,12 +186,12 @@ public final class Check {
         return this;
     }
 
-    /** A rule of {@code io.myriad.api.value.Names}, for texts that are not empty. */
+    /** Applies a rule of {@code io.myriad.api.value.Names}, unless the value is empty. */
     public Check named(Function<String, List<String>> rule) {
         return empty() ? this : matches(rule);
     }
 
-    /** As {@link #named}, for empty texts too. */
+    /** Like {@link #named}, but also validates an empty string. */
     public Check matches(Function<String, List<String>> rule) {
         if (present() && !failed) {
             for (String message : rule.apply(text())) {
@@ -202,12 +202,12 @@ public final class Check {
         return this;
     }
 
-    /** The same place, where no text is an empty one: for fields that upstream keeps as plain values. */
+    /** Returns a check that treats an absent value as an empty string. For upstream's non-pointer fields. */
     public Check plain() {
         return present() ? this : on(StringNode.valueOf(""));
     }
 
-    /** At least this number. */
+    /** Requires a number of at least {@code min}. */
     public Check min(long min) {
         if (present() && value.isNumber() && number() < min) {
             invalid("must be greater than or equal to " + min);
@@ -215,7 +215,7 @@ public final class Check {
         return this;
     }
 
-    /** Between these numbers, both included. */
+    /** Requires a number between {@code min} and {@code max}, inclusive. */
     public Check range(long min, long max) {
         if (present() && value.isNumber() && (number() < min || number() > max)) {
             invalid("must be between " + min + " and " + max + ", inclusive");
@@ -230,7 +230,7 @@ public final class Check {
         return this;
     }
 
-    /** A quantity that is not negative. */
+    /** Requires a non-negative quantity. */
     public Check quantity() {
         Quantity quantity = parsed();
         if (quantity != null && quantity.signum() < 0) {
@@ -239,7 +239,7 @@ public final class Check {
         return this;
     }
 
-    /** The quantity, or null when there is none. The codecs have refused texts that are none. */
+    /** Returns the quantity, or null if it is absent. The codecs have already rejected malformed quantities. */
     public @Nullable Quantity parsed() {
         return present() ? quantity(value) : null;
     }
@@ -248,7 +248,7 @@ public final class Check {
         return Quantity.parse(value.isString() ? value.stringValue() : value.toString());
     }
 
-    /** The same as in the old object. */
+    /** Requires that an immutable field equals its old value. */
     public Check unchanged(JsonNode old) {
         return unchanged(old, "field is immutable");
     }
@@ -265,7 +265,9 @@ public final class Check {
         return this;
     }
 
-    /** The same of a value that errors show as upstream's type of this name. */
+    /**
+     * Requires that an immutable field equals its old value. The error formats it as upstream's Go type {@code type}.
+     */
     public Check unchanged(String type, JsonNode old) {
         if (differs(old)) {
             add(FieldError.invalid(path(), Difference.shown(type, value), "field is immutable"));
@@ -283,7 +285,7 @@ public final class Check {
                 || value.isString() && value.stringValue().isEmpty();
     }
 
-    /** No two elements with the same key; keys that are null do not count. The error is at the element's {@code field}. */
+    /** Requires unique keys among the elements, ignoring null keys. Duplicates are reported at {@code field}. */
     public Check unique(String field, Function<JsonNode, @Nullable String> keyOf) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < value.size(); i++) {
@@ -295,7 +297,7 @@ public final class Check {
         return this;
     }
 
-    /** No two elements with the same text in a field; empty texts do not count. */
+    /** Requires unique values of a string field among the elements, ignoring empty ones. */
     public Check uniqueBy(String field) {
         return unique(field, element -> {
             String text = element.path(field).stringValue("");
@@ -303,7 +305,7 @@ public final class Check {
         });
     }
 
-    /** Exactly one of these fields; {@code none} and {@code several} say what is wrong otherwise. */
+    /** Requires exactly one of these fields; {@code none} reports the error if none is set. */
     public Check exactlyOne(List<String> fields, Consumer<Check> none) {
         List<String> found = new ArrayList<>();
         for (String field : fields) {
@@ -320,23 +322,25 @@ public final class Check {
         return this;
     }
 
-    /** This place's path over another value: where upstream's errors name a place that holds something else. */
+    /** Returns a check of another value under this path, for upstream errors whose path is not the value's real one. */
     public Check on(JsonNode other) {
         return new Check(errors, parent, step, bracketed, other);
     }
 
-    /** The same place without what was found there: for several errors about one place. */
+    /** Returns a check of the same value that has not failed yet, to report several errors for one field. */
     public Check fresh() {
         return new Check(errors, parent, step, bracketed, value);
     }
 
-    /** Reports a key or value of the map at this place, which upstream names by the map alone, for each rule. */
+    /**
+     * Reports an invalid key or value of this map under the map's own path, as upstream does, even after other errors.
+     */
     public Check invalidKey(String shown, String detail) {
         failed = false;
         return add(FieldError.invalid(path(), shown, detail));
     }
 
-    /** Reports all problems of a text as one error. */
+    /** Applies a rule and joins all its messages into one error. */
     public Check joined(Function<String, List<String>> rule, String separator) {
         List<String> problems = empty() ? List.of() : rule.apply(text());
         return problems.isEmpty() ? this : invalid(String.join(separator, problems));
@@ -366,7 +370,7 @@ public final class Check {
         return this;
     }
 
-    /** Adds an error, unless this check has found one already. */
+    /** Adds an error, unless this check has already failed. */
     public Check add(FieldError error) {
         if (!failed) {
             failed = true;
@@ -375,12 +379,12 @@ public final class Check {
         return this;
     }
 
-    /** Whether this check has found nothing so far. */
+    /** Whether this check has reported no error so far. */
     public boolean passed() {
         return !failed;
     }
 
-    /** How many errors there are in the whole object. */
+    /** Returns the number of errors reported for the whole object so far. */
     public int errorCount() {
         return errors.size();
     }

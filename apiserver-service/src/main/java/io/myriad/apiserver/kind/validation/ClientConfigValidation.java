@@ -15,7 +15,7 @@ public final class ClientConfigValidation {
 
     private ClientConfigValidation() {}
 
-    /** @param at the path of the configuration in errors */
+    /** @param at the field path of the configuration, for errors */
     public static List<FieldError> check(String at, JsonNode client) {
         boolean url = client.hasNonNull("url");
         if (url == client.hasNonNull("service")) {
@@ -58,7 +58,7 @@ public final class ClientConfigValidation {
 
     private static List<FieldError> service(String at, JsonNode service) {
         List<FieldError> errors = new ArrayList<>();
-        // As upstream, which takes each for the other.
+        // Upstream swaps the paths of name and namespace in these errors.
         if (service.path("namespace").stringValue("").isEmpty()) {
             errors.add(FieldError.required(at + ".name", ""));
         }

@@ -23,7 +23,7 @@ public final class DeprecatedNodeLabels {
 
     private DeprecatedNodeLabels() {}
 
-    /** What is to be said of a label, or null. */
+    /** Returns the deprecation warning for a label, or null. */
     public static @Nullable String text(String label) {
         return TEXTS.get(label);
     }

@@ -10,7 +10,7 @@ import io.myriad.cel.ExpressionScope;
 public final class Expressions {
     private Expressions() {}
 
-    /** Reports what is wrong with an expression that selects devices. */
+    /** Compiles a CEL device selector and reports its errors. */
     public static void ofDevices(Check expression) {
         DeviceSelector selector = DeviceSelector.compile(expression.text());
         if (!selector.error().isEmpty()) {
@@ -21,9 +21,9 @@ public final class Expressions {
     }
 
     /**
-     * Compiles an expression and reports what is wrong with it.
+     * Compiles an expression and reports its errors.
      *
-     * @param absent what to say when there is none
+     * @param absent the error detail for a blank expression
      */
     public static AdmissionExpression check(Check expression, String absent, ExpressionScope scope,
             ExpressionResult result) {

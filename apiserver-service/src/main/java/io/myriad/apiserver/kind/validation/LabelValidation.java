@@ -30,7 +30,7 @@ public final class LabelValidation {
         }
     }
 
-    /** The metadata of claims that are made from a template: labels and annotations only. */
+    /** Validates the metadata of a claim template, which may only have labels and annotations. */
     public static void claimTemplate(Check metadata) {
         labels(metadata.at("labels"));
         annotations(metadata.at("annotations"));
@@ -43,7 +43,7 @@ public final class LabelValidation {
         }
     }
 
-    /** A {@code metav1.LabelSelector}. */
+    /** Validates a {@code metav1.LabelSelector}. */
     public static void selector(Check selector) {
         labels(selector.at("matchLabels"));
         selector.at("matchExpressions").items(expression -> {

@@ -56,7 +56,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
         }
     }
 
-    /** The content as a certificate; null when it is none. */
+    /** Parses the content as a certificate; null if it is malformed. */
     public @Nullable X509CertificateHolder certificate() {
         try {
             return new X509CertificateHolder(content);

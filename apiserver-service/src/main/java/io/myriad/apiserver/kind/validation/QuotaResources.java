@@ -22,7 +22,7 @@ public final class QuotaResources {
                 || name.startsWith("requests.hugepages-");
     }
 
-    /** Whether a quota on the resource can be for some objects alone. */
+    /** Whether a quota scope is valid for a resource name. */
     public static boolean fits(String scope, String resource) {
         return switch (scope) {
             case "Terminating", "NotTerminating", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity" ->
@@ -33,7 +33,7 @@ public final class QuotaResources {
         };
     }
 
-    /** Whether the resource is counted in whole objects. */
+    /** Whether the resource name is an object count. */
     public static boolean isCount(String name) {
         return COUNTS.contains(name) || name.startsWith("count/");
     }

@@ -23,7 +23,7 @@ public final class ResourceValidation {
         }
     }
 
-    /** @param naming what holds for the name of a resource; the error is at its amount */
+    /** @param naming validates a resource name; errors are reported at the path of its quantity */
     public static void requirements(Check resources, Set<String> claims, BiConsumer<Check, String> naming) {
         for (String list : new String[]{"limits", "requests"}) {
             amounts(resources.at(list), naming);
@@ -33,7 +33,7 @@ public final class ResourceValidation {
         claims(resources.at("claims"), claims);
     }
 
-    /** Amounts of what containers can have. */
+    /** Validates a list of container resources. */
     public static void amounts(Check amounts) {
         amounts(amounts, ResourceValidation::name);
     }
@@ -80,7 +80,7 @@ public final class ResourceValidation {
         });
     }
 
-    /** The name of something that containers ask for. */
+    /** Validates a container resource name. */
     public static void name(Check quantity, String name) {
         List<String> problems = Names.qualifiedName(name);
         problems.forEach(message -> quantity.invalidKey(name, message));
@@ -94,7 +94,7 @@ public final class ResourceValidation {
         }
     }
 
-    /** The name of something that is limited, whatever it is. */
+    /** Validates a resource name that need not be a container resource. */
     public static void anyName(Check quantity, String name) {
         List<String> problems = Names.qualifiedName(name);
         problems.forEach(message -> quantity.fresh().invalidKey(name, message));
@@ -110,7 +110,7 @@ public final class ResourceValidation {
                 .contains(name);
     }
 
-    /** An amount fits its resource: extended ones are whole. */
+    /** Validates a resource quantity; those of extended resources must be integers. */
     public static void amount(Check place, String name) {
         Check check = place.fresh().quantity();
         Quantity quantity = check.parsed();
@@ -129,7 +129,7 @@ public final class ResourceValidation {
         }
     }
 
-    /** Whether a resource is counted in whole units that are not shared beyond their number. */
+    /** Whether this is an extended resource name, whose quantities are integers and cannot be overcommitted. */
     public static boolean isExtended(String name) {
         int slash = name.indexOf('/');
         return slash > 0 && !name.substring(0, slash).endsWith("kubernetes.io") && !name.startsWith("requests.");

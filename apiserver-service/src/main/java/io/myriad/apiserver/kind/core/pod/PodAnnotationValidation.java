@@ -22,7 +22,7 @@ final class PodAnnotationValidation {
 
     private PodAnnotationValidation() {}
 
-    /** Each annotation by itself. */
+    /** Validates the value of each well-known annotation. */
     static void validate(Check annotations, JsonNode spec) {
         Set<String> containers = new HashSet<>();
         CONTAINER_LISTS
@@ -64,7 +64,7 @@ final class PodAnnotationValidation {
         }
     }
 
-    /** What an update may not add, change or remove. */
+    /** Rejects updates that add, change or remove immutable annotations. */
     static void unchanged(Check annotations, JsonNode before) {
         Set<String> keys = new HashSet<>(before.propertyNames());
         keys.addAll(annotations.value().propertyNames());

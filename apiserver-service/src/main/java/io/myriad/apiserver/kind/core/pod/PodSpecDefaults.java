@@ -12,7 +12,7 @@ public final class PodSpecDefaults {
 
     private PodSpecDefaults() {}
 
-    /** Defaults of the spec in a template: {@code {metadata, spec}}. */
+    /** Defaults the pod spec of a pod template. */
     public static void ofTemplate(JsonNode template) {
         if (template instanceof ObjectNode object) {
             apply(Defaults.object(object, "spec"));

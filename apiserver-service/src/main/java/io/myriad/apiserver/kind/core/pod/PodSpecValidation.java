@@ -24,7 +24,7 @@ public final class PodSpecValidation {
 
     private PodSpecValidation() {}
 
-    /** A template: {@code {metadata, spec}} below {@code template}. */
+    /** Validates the metadata and spec of a pod template. */
     public static void validateTemplate(Check template) {
         PodTemplateValidation.metadata(template);
         validate(template.at("spec"), true);
@@ -120,7 +120,7 @@ public final class PodSpecValidation {
         name.matches(Names::dns1123Subdomain);
     }
 
-    /** Also of priority classes. */
+    /** Validates the {@code preemptionPolicy} of a pod or PriorityClass. */
     public static void preemption(Check policy) {
         if (policy.present()) {
             policy.required().oneOf("Never", "PreemptLowerPriority");

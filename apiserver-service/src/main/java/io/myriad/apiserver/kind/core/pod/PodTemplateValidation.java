@@ -22,10 +22,10 @@ public final class PodTemplateValidation {
     private PodTemplateValidation() {}
 
     /**
-     * Selector and template fit together.
+     * Validates that the selector matches the template's labels.
      *
      * @param spec the spec that has both
-     * @param selectorMayBeMissing whether an absent selector is no error of its own
+     * @param selectorMayBeMissing whether an absent selector is not reported as an error of its own
      */
     public static void selectorAndTemplate(Check spec, boolean selectorMayBeMissing, boolean conversionErrors) {
         Check selector = spec.at("selector");
@@ -52,14 +52,14 @@ public final class PodTemplateValidation {
         }
     }
 
-    /** A {@code metav1.LabelSelector} selects what it is for. */
+    /** Requires that a {@code metav1.LabelSelector} matches the template's labels. */
     public static void matches(Check selector, Check labels) {
         if (!selector.present() || isSelector(selector.value()) && !matches(selector.value(), labels.value())) {
             labels.invalid("`selector` does not match template `labels`");
         }
     }
 
-    /** Whether a selector can be used at all. */
+    /** Whether a label selector is valid. */
     public static boolean isSelector(JsonNode selector) {
         List<FieldError> errors = new ArrayList<>();
         LabelValidation.selector(Check.of(selector, errors));
@@ -72,12 +72,12 @@ public final class PodTemplateValidation {
         return LabelSelector.of(selector).matches(map);
     }
 
-    /** The template of pods that are replaced for ever. */
+    /** Validates the pod template of a controller that keeps pods running, such as a ReplicaSet. */
     public static void replacedPods(Check template) {
         replacedPods(template, Set.of());
     }
 
-    /** @param claimed the volumes that each pod gets besides those of the template */
+    /** @param claimed the volumes that each pod gets in addition to those of the template */
     public static void replacedPods(Check template, Set<String> claimed) {
         metadata(template);
         PodSpecValidation.validate(template.at("spec"), true, claimed);
@@ -91,7 +91,7 @@ public final class PodTemplateValidation {
         }
     }
 
-    /** Upstream names the labels and annotations of a template without {@code metadata}. */
+    /** Validates a template's labels and annotations. Upstream's error paths omit {@code metadata}. */
     public static void metadata(Check template) {
         LabelValidation.labels(template.at("labels").on(template.at("metadata").at("labels").value()));
         Check annotations = template.at("annotations").on(template.at("metadata").at("annotations").value());
@@ -100,7 +100,7 @@ public final class PodTemplateValidation {
         PodAnnotationValidation.matchFields(annotations.value(), template.at("spec"));
     }
 
-    /** A number of pods, or a percentage; {@code percentLimit} 0 means any. */
+    /** Validates an integer or a percentage; a {@code percentLimit} of 0 means no limit. */
     public static void intOrPercent(Check check, int percentLimit) {
         if (!check.present()) {
             return;
@@ -123,15 +123,15 @@ public final class PodTemplateValidation {
         }
     }
 
-    /** Whether a number or percentage is zero; so is a text that is neither. */
+    /** Whether an integer or percentage is zero. A malformed string counts as zero. */
     public static boolean isZero(Check check) {
         return check.value().isString() ? !check.text().matches("0*[1-9]\\d*%?") : check.number() == 0;
     }
 
     /**
-     * The status of a kind that keeps replicas.
+     * Validates the replica counts in a status.
      *
-     * @param parts the counts of replicas in some state, none of which can be above {@code replicas}
+     * @param parts the count fields that must not exceed {@code replicas}
      */
     public static void replicas(Check status, JsonNode before, String... parts) {
         counts(status);
@@ -146,7 +146,7 @@ public final class PodTemplateValidation {
         collisions(status, before);
     }
 
-    /** Collisions of names are never fewer than there were. */
+    /** Requires that {@code collisionCount} does not decrease. */
     public static void collisions(Check status, JsonNode before) {
         Check collisions = status.at("collisionCount");
         if (before.hasNonNull("collisionCount") && collisions.number() < before.path("collisionCount").longValue(0)) {
@@ -154,14 +154,14 @@ public final class PodTemplateValidation {
         }
     }
 
-    /** What is said of a template, and to those who create an object with it of the object's name. */
+    /** Returns the warnings for a workload's pod template and, on a create, for its name. */
     public static List<String> warnings(JsonNode object, @Nullable JsonNode old) {
         List<String> texts = new ArrayList<>(old == null ? PodWarnings.ofName(object) : List.of());
         texts.addAll(templateWarnings(object, old, "spec", "template"));
         return texts;
     }
 
-    /** What is said of the template at a path, unless the update changes nothing that counts: then it was said before. */
+    /** Returns the warnings for the pod template at a path; none for an update that keeps the generation. */
     public static List<String> templateWarnings(JsonNode object, @Nullable JsonNode old, String... path) {
         if (old != null && generation(object) == generation(old)) {
             return List.of();
@@ -177,7 +177,7 @@ public final class PodTemplateValidation {
         return object.path("metadata").path("generation").longValue(0);
     }
 
-    /** Every status count is at least zero. */
+    /** Requires that every count in the status is non-negative. */
     public static void counts(Check status) {
         for (String field : status.value().propertyNames()) {
             if (status.at(field).value().isNumber()) {

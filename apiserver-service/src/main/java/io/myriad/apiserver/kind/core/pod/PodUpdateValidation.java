@@ -17,9 +17,9 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
-/** Validates what an update changes in a pod's spec. */
+/** Validates updates of a pod's spec, most of which is immutable. */
 final class PodUpdateValidation {
-    /** Fields that have rules of their own. */
+    /** The mutable fields, which are validated separately. */
     private static final Set<String> MUTABLE = Set.of("activeDeadlineSeconds", "tolerations", "schedulingGates");
 
     private PodUpdateValidation() {}
@@ -57,7 +57,7 @@ final class PodUpdateValidation {
         }
     }
 
-    /** The new spec without the changes that are allowed. */
+    /** Returns the new spec with all allowed changes reverted, so that any remaining difference is forbidden. */
     private static ObjectNode onlyForbidden(ObjectNode now, ObjectNode old, boolean gated) {
         ObjectNode result = now.deepCopy();
         MUTABLE.forEach(field -> Defaults.keep(result, old, field));
@@ -94,7 +94,7 @@ final class PodUpdateValidation {
         };
     }
 
-    /** Whether the deadline, if it changes, comes closer. */
+    /** Validates that {@code activeDeadlineSeconds} is not increased or removed. Returns whether it is valid. */
     private static boolean deadline(Check now, JsonNode before) {
         if (before.isNumber() && !now.present()) {
             now.add(FieldError.invalid(now.path(), NullNode.getInstance(),
@@ -114,7 +114,7 @@ final class PodUpdateValidation {
                 "only deletion is allowed, but found new scheduling gate '" + name + "'"));
     }
 
-    /** A gated pod can be confined to fewer nodes, not to others. */
+    /** Allows only additions to the node selector of a pod with scheduling gates. */
     private static void nodeSelector(Check now, JsonNode before) {
         for (Map.Entry<String, JsonNode> label : before.properties()) {
             if (!label.getValue().equals(now.value().path(label.getKey()))) {

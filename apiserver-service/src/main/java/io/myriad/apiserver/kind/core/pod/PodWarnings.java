@@ -39,7 +39,7 @@ public final class PodWarnings {
         return warnings.texts;
     }
 
-    /** The name of an object that gives its pods names made from its own. */
+    /** Returns the warnings for the name of a workload, from which pod names and host names are derived. */
     public static List<String> ofName(JsonNode object) {
         PodWarnings warnings = new PodWarnings();
         warnings.name("Pod names and hostnames",

@@ -84,7 +84,7 @@ public final class ProbeValidation {
         }
     }
 
-    /** A port by number or name. */
+    /** Validates a port number or name. */
     public static void port(Check port) {
         JsonNode value = port.value();
         if (value.isString()) {

@@ -59,7 +59,7 @@ final class ProjectedVolumeValidation {
                 } else if (seconds.number() > TOKEN_SECONDS_MAX) {
                     seconds.invalid("may not specify a duration larger than 2^32 seconds");
                 }
-                // Upstream names the path without the source.
+                // Upstream's error path omits the source.
                 VolumeSourceValidation.inside(volume.at("path").on(part.at("path").value()).required());
             }
             case "clusterTrustBundle" -> {
@@ -82,7 +82,7 @@ final class ProjectedVolumeValidation {
         }
     }
 
-    /** Two files cannot have one path. */
+    /** Reports a file path that the volume already uses. */
     private static void claim(Check volume, Check path, Set<String> paths) {
         if (!path.empty() && !paths.add(path.text())) {
             volume.fresh().invalid("conflicting duplicate paths");
@@ -98,7 +98,7 @@ final class ProjectedVolumeValidation {
             if (name.empty()) {
                 name.fresh().required("must be a valid object name");
             }
-            // Names of a signer's bundles begin with the signer's name.
+            // The name of a signer's bundle has the signer name as a prefix; validate only the rest.
             name.matches(text -> Names.dns1123Subdomain(text.substring(text.lastIndexOf(':') + 1)));
             if (part.at("labelSelector").present()) {
                 part.at("labelSelector").invalid("labelSelector must be unset if name is specified");

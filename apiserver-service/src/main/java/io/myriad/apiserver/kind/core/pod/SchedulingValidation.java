@@ -40,7 +40,7 @@ public final class SchedulingValidation {
         });
     }
 
-    /** A {@code NodeSelector}, which persistent volumes have too. */
+    /** Validates a {@code NodeSelector} of a pod or PersistentVolume. */
     public static void nodeSelector(Check selector) {
         selector.at("nodeSelectorTerms").required("must have at least one node selector term")
                 .items(term -> {

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Tolerations of pods. */
+/** Validates the tolerations of pods. */
 public final class TolerationValidation {
     private static final List<String> EFFECTS = List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
 
@@ -27,7 +27,7 @@ public final class TolerationValidation {
                 toleration.at("effect").invalid("effect must be 'NoExecute' when `tolerationSeconds` is set");
             }
             switch (operator) {
-                // Upstream names the operator when the value is wrong.
+                // Upstream reports an invalid value at the path of the operator.
                 case "", "Equal" ->
                     toleration.at("operator").on(toleration.at("value").value()).joined(Names::labelValue, ";");
                 case "Exists" -> {

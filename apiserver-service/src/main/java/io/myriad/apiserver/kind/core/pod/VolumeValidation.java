@@ -90,7 +90,7 @@ final class VolumeValidation {
 
     static void downward(Check source, Check items) {
         items.items(item -> {
-            // Upstream names all that is wrong without the item.
+            // Upstream's error paths omit the item.
             VolumeSourceValidation.inside(source.at("path").on(item.at("path").value()).required());
             Check field = item.at("fieldRef");
             Check resource = source.at("resourceFieldRef").on(item.at("resourceFieldRef").value());

@@ -29,7 +29,7 @@ public final class ServiceValidation {
 
     private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
-    /** @param old the service that is replaced, or null for a new one */
+    /** @param old the old Service, or null on a create */
     public static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         Check check = Check.of(service, errors);

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.StringNode;
 
 import io.myriad.apiserver.kind.strategy.Defaults;
 
-/** Defaults of volume sources that pods and persistent volumes share: a table. */
+/** The defaults of the volume sources that pods and PersistentVolumes have in common. */
 public final class VolumeSourceDefaults {
     /** @param orEmpty whether an empty string is also defaulted; false for upstream's pointer fields */
     private record Default(String source, String field, JsonNode value, boolean orEmpty) {}
@@ -32,7 +32,7 @@ public final class VolumeSourceDefaults {
         return new Default(source, field, value, false);
     }
 
-    /** Fills in the sources of a volume, or of a persistent volume's spec. */
+    /** Defaults the source of a pod's volume or of a PersistentVolume's spec. */
     public static void apply(ObjectNode volume) {
         for (Default row : TABLE) {
             if (volume.path(row.source) instanceof ObjectNode source && (Defaults.absent(source, row.field)

@@ -24,19 +24,19 @@ public final class VolumeSourceValidation {
 
     public static final String FLEX = "flexVolume";
 
-    /** Sources of pods' volumes, in the order in which upstream looks at them. */
+    /** The sources of pod volumes, in the order in which upstream validates them. */
     public static final List<String> OF_PODS = List.of("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk",
             "awsElasticBlockStore", "secret", "nfs", "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd",
             "cinder", "cephfs", "quobyte", "downwardAPI", "fc", "flexVolume", "configMap", "azureFile",
             "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO",
             "csi", "ephemeral", "image");
-    /** Sources of persistent volumes, in the same way. */
+    /** The sources of PersistentVolumes, in the order in which upstream validates them. */
     public static final List<String> PERSISTENT = List.of("hostPath", "gcePersistentDisk", "awsElasticBlockStore",
             "glusterfs", "flocker", "nfs", "rbd", "quobyte", "cephfs", "iscsi", "cinder", "fc", "flexVolume",
             "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk", "scaleIO", "local",
             "storageos", "csi");
 
-    /** Sources and the fields that they cannot do without. */
+    /** The required fields by volume source. */
     private static final Map<String, List<String>> REQUIRED = Map.ofEntries(
             Map.entry("hostPath", List.of("path")), Map.entry("local", List.of("path")),
             Map.entry("gcePersistentDisk", List.of("pdName")), Map.entry("gitRepo", List.of("repository")),
@@ -53,10 +53,7 @@ public final class VolumeSourceValidation {
 
     private VolumeSourceValidation() {}
 
-    /**
-     * The volume's only source, which is the first that it has of {@code order}; the others are forbidden. Null when there
-     * is none.
-     */
+    /** Returns the volume's first source in {@code order}, and reports any others as forbidden. Null if it has none. */
     public static @Nullable String only(Check volume, List<String> order) {
         List<String> sources = order.stream().filter(field -> volume.at(field).present()).toList();
         if (sources.isEmpty()) {
@@ -68,7 +65,7 @@ public final class VolumeSourceValidation {
                 // Upstream validates an additional flexVolume source but does not report it as a second type.
                 continue;
             }
-            // Upstream spells these two otherwise here.
+            // Upstream's error paths spell these two differently.
             Check source = volume
                     .at(field.equals("cephfs") ? "cephFS" : field.equals("downwardAPI") ? "downwarAPI" : field);
             source.forbidden("may not specify more than 1 volume type");
@@ -77,9 +74,9 @@ public final class VolumeSourceValidation {
     }
 
     /**
-     * Checks a source.
+     * Validates a volume source.
      *
-     * @param persistent whether it is a persistent volume's, which lives in no namespace and so names those of secrets
+     * @param persistent whether it belongs to a PersistentVolume, whose secret references include a namespace
      * @param volumeName the name of the volume
      */
     public static void validate(Check source, String kind, boolean persistent, String volumeName) {
@@ -138,7 +135,7 @@ public final class VolumeSourceValidation {
         if (!source.at("iqn").empty()) {
             initiator(source.at("iqn"));
         }
-        // Upstream writes this field without capitals.
+        // Upstream's error path has this field in lower case.
         initiator(source.at("initiatorname").on(source.at("initiatorName").value()));
         source.at("lun").range(0, BYTE);
         if ((source.at("chapAuthDiscovery").isTrue() || source.at("chapAuthSession").isTrue())
@@ -244,7 +241,7 @@ public final class VolumeSourceValidation {
         }
     }
 
-    /** The name of a CSI driver; whether there must be one is said elsewhere. */
+    /** Validates a CSI driver name. The caller checks whether it is required. */
     public static void driverName(Check name) {
         if (name.text().length() > DRIVER_NAME_LIMIT) {
             name.fresh().add(FieldError.tooLong(name.path(), DRIVER_NAME_LIMIT));
@@ -265,7 +262,7 @@ public final class VolumeSourceValidation {
         noBacksteps(path);
     }
 
-    /** A path inside a volume. */
+    /** Validates a relative path that must stay inside the volume. */
     public static void inside(Check path) {
         descending(path);
         if (path.text().startsWith("..") && !path.text().startsWith("../")) {

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.apiserver.kind.validation.Check;
 
-/** Warnings for volumes of deprecated types, and for files that cover each other. */
+/** Warnings for deprecated volume types and for overlapping file paths. */
 public final class VolumeWarnings {
     private static final Map<String, String> DEPRECATED = Map.ofEntries(
             Map.entry("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
@@ -56,7 +56,7 @@ public final class VolumeWarnings {
         return texts;
     }
 
-    /** Warnings for amounts of bytes that are not whole. */
+    /** Returns warnings for fractional byte quantities in requests and limits. */
     public static List<String> fractions(String at, JsonNode resources, String... names) {
         List<String> texts = new ArrayList<>();
         for (String list : new String[]{"limits", "requests"}) {
@@ -65,7 +65,7 @@ public final class VolumeWarnings {
         return texts;
     }
 
-    /** As {@link #fractions}, of one list. */
+    /** Like {@link #fractions}, for a single resource list. */
     public static List<String> fractionsOf(String at, JsonNode amounts, String... names) {
         List<String> texts = new ArrayList<>();
         for (String name : names) {
