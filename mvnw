@@ -29,6 +29,11 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
+# Myriad's addition to the wrapper: Maven itself runs on the JDK 25, even if an older java is the default.
+# On an older JDK, Surefire cannot run a module's tests in several JVMs, and every compilation starts a new javac.
+. "$(dirname "$0")/.mvn/find-jdk"
+if find_jdk; then export JAVA_HOME="$jdk"; fi
+
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 

@@ -42,9 +42,15 @@
 
   <properties>
     <java.version>25</java.version>
-    <!-- JUnit tags that are left out: what needs the real programs that tests/upstream/build.sh builds, and what takes long. -->
-    <excludedGroups>peers | long</excludedGroups>
-    <!-- Mends wrong formatting; -Dformatting=check fails the build instead. -->
+    <!-- JUnit tags that are excluded unless the profile of the same name is active: CONTRIBUTING.md. -->
+    <exclude.peers>peers</exclude.peers>
+    <exclude.long>long</exclude.long>
+    <exclude.replicated>replicated</exclude.replicated>
+    <exclude.packages>packages</exclude.packages>
+    <exclude.containers>containers</exclude.containers>
+    <exclude.examples>examples</exclude.examples>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
+    <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- JVMs that share the test classes of a module whose tests often wait for processes, disks or deadlines. -->
     <test.jvms>1</test.jvms>
@@ -74,6 +80,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.0</jspecify.version>
     <spotless.version>3.11.0</spotless.version>
+    <properties-plugin.version>1.2.1</properties-plugin.version>
     <toolchains.version>3.2.0</toolchains.version>
   </properties>
 
@@ -321,7 +328,6 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
             <!-- For a javac of its own, when Maven runs on an older JDK; otherwise .mvn/jvm.config has them. -->
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
@@ -334,7 +340,8 @@
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
+          <!-- Modules add their own processors to these. -->
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>com.google.errorprone</groupId>
               <artifactId>error_prone_core</artifactId>
@@ -348,7 +355,16 @@
           </annotationProcessorPaths>
         </configuration>
         <executions>
-          <!-- A test that dereferences null fails by itself: only the product is checked for it. -->
+          <!-- Error Prone's errors and NullAway apply to all main sources. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <!-- NullAway is not run on tests: a test that dereferences null fails anyway. -->
           <execution>
             <id>default-testCompile</id>
             <configuration>
@@ -424,17 +440,164 @@
         <test.jvms>2</test.jvms>
       </properties>
     </profile>
-    <!-- -Dgroups=peers or -Dgroups=long beside the profile leaves out the rest. -->
+    <!-- Compiles the files that tools/checks/exempt.txt does not list a second time, with Error Prone's warnings as errors.
+         Inactive when ./myriad builds the product for a user. -->
+    <profile>
+      <id>error-prone-warnings</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>select-checked-files</id>
+                <phase>process-test-sources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="exempt.list" location="${maven.multiModuleProjectDirectory}/tools/checks/exempt.txt"/>
+                    <property name="module.src" location="src" relative="true" basedir="${maven.multiModuleProjectDirectory}"/>
+                    <!-- A listed file that no longer exists has been moved: it is recognized by its name. -->
+                    <pathconvert property="exempt.moved" pathsep=",">
+                      <restrict>
+                        <resourcelist basedir="${maven.multiModuleProjectDirectory}">
+                          <file file="${exempt.list}"/>
+                        </resourcelist>
+                        <not>
+                          <exists/>
+                        </not>
+                      </restrict>
+                      <regexpmapper from="([^/\\]+\.java)$" to="**/\1"/>
+                    </pathconvert>
+                    <pathconvert property="checked.files" pathsep=",">
+                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="${module.src}/*/java/**/*.java"
+                          excludesfile="${exempt.list}" excludes="${exempt.moved},**/test/**/package-info.java"/>
+                      <map from="${project.basedir}${file.separator}src${file.separator}" to=""/>
+                    </pathconvert>
+                    <condition property="checked.none" else="false">
+                      <equals arg1="${checked.files}" arg2=""/>
+                    </condition>
+                    <!-- Through a file, because exportAntProperties logs a warning for each of Maven's own properties. -->
+                    <propertyfile file="${project.build.directory}/checked.properties">
+                      <entry key="checked.files" value="${checked.files}"/>
+                      <entry key="checked.none" value="${checked.none}"/>
+                    </propertyfile>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>${properties-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>read-checked-files</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>
+                    <file>${project.build.directory}/checked.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>error-prone-warnings</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>${checked.none}</skip>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src</root>
+                  </compileSourceRoots>
+                  <testIncludes>${checked.files}</testIncludes>
+                  <outputDirectory>${project.build.directory}/error-prone</outputDirectory>
+                  <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+                  <proc>none</proc>
+                  <failOnWarning>true</failOnWarning>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:none</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Each of these adds the tests with its tag; -Dgroups=TAG in addition runs only those. No test has the tag "none". -->
     <profile>
       <id>peers</id>
       <properties>
-        <excludedGroups>long</excludedGroups>
+        <exclude.peers>none</exclude.peers>
+        <exclude.examples>none</exclude.examples>
       </properties>
     </profile>
     <profile>
       <id>long</id>
       <properties>
-        <excludedGroups>peers</excludedGroups>
+        <exclude.long>none</exclude.long>
+        <exclude.replicated>none</exclude.replicated>
+        <exclude.containers>none</exclude.containers>
+      </properties>
+    </profile>
+    <profile>
+      <id>replicated</id>
+      <properties>
+        <exclude.replicated>none</exclude.replicated>
+      </properties>
+    </profile>
+    <profile>
+      <id>packages</id>
+      <properties>
+        <exclude.packages>none</exclude.packages>
+      </properties>
+    </profile>
+    <profile>
+      <id>containers</id>
+      <properties>
+        <exclude.containers>none</exclude.containers>
+      </properties>
+    </profile>
+    <profile>
+      <id>examples</id>
+      <properties>
+        <exclude.examples>none</exclude.examples>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names needs no profile, unless it is tagged peers or long. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <exclude.replicated>none</exclude.replicated>
+        <exclude.packages>none</exclude.packages>
+        <exclude.containers>none</exclude.containers>
+        <exclude.examples>none</exclude.examples>
       </properties>
     </profile>
   </profiles>

@@ -9,4 +9,12 @@
   </parent>
   <artifactId>files</artifactId>
   <description>Reading and replacing the text files of users, with readable errors</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -14,5 +14,10 @@
       <groupId>io.myriad</groupId>
       <artifactId>api-machinery</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

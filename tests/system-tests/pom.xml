@@ -17,6 +17,19 @@
       <artifactId>cli</artifactId>
       <type>pom</type>
     </dependency>
+    <!-- Makes this the last module of a parallel build: its tests run ./myriad, which runs Maven in this checkout. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>

@@ -61,7 +61,8 @@ final class FrontTest {
         home = Files.createDirectories(directory.resolve("a home"));
         Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../myriad"), checkout.resolve("myriad"),
                 StandardCopyOption.COPY_ATTRIBUTES);
-        Files.createDirectories(checkout.resolve(".mvn"));
+        Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../.mvn/find-jdk"),
+                Files.createDirectories(checkout.resolve(".mvn")).resolve("find-jdk"));
         Files.createDirectories(checkout.resolve("cli/src/main/java"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
         Files.writeString(checkout.resolve("cli/pom.xml"), "<project/>");

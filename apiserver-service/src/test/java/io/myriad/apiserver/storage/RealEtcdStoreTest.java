@@ -13,7 +13,7 @@ import io.myriad.apiserver.storage.testing.StoreServer;
 class RealEtcdStoreTest extends EtcdStoreContract {
     @Override
     StoreServer start(Path directory) throws Exception {
-        Assumptions.assumeTrue(EtcdProcess.isAvailable());
+        Assumptions.assumeTrue(EtcdProcess.isAvailable(), "etcd is not built: run tests/upstream/build.sh etcd");
         return new EtcdProcess(directory);
     }
 }

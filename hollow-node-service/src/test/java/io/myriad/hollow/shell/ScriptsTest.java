@@ -57,7 +57,7 @@ class ScriptsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    @EnabledIfSystemProperty(named = "myriad.shell", matches = ".+")
+    @EnabledIfSystemProperty(named = "myriad.shell", matches = ".+", disabledReason = "needs a real shell to compare with")
     void theExpectedValuesAreTrue(Case expected) throws Exception {
         ProcessBuilder program = new ProcessBuilder(System.getProperty("myriad.shell"), "-c", expected.script())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -57,7 +57,7 @@ class ChartOnNodeTest {
 
     @BeforeAll
     static void startNode() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: a node takes root");
+        assumeTrue("root".equals(System.getProperty("user.name")), "a node takes root");
         Program docker = new Program(Path.of("docker"), directory, Map.of());
         Set<String> images = new TreeSet<>();
         Matcher matcher = IMAGE.matcher(new Helm(CHART).template().withName("m").call());
@@ -66,7 +66,7 @@ class ChartOnNodeTest {
         }
         for (String image : images) {
             assumeTrue(docker.call("image", "inspect", image).exitCode() == 0,
-                    "skipped: there is no image " + image + "; see docs/helm.md");
+                    "there is no image " + image + "; see docs/helm.md");
         }
         Peers.program("kubelet");
         Path home = Optional.ofNullable(System.getenv("HOST_HOME")).map(Path::of)

@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * docker-compose.yml, started. Skipped where no daemon of Docker's answers or the images are not there: this test builds
  * none and pulls none. docs/compose.md tells how to make them where nothing can be pulled.
  */
+@Tag("containers")
 class ComposeTest {
     private static final Path FILE = MyriadCommand.checkout().resolve("docker-compose.yml");
     private static final List<String> IMAGES = List.of("store", "apiserver", "controller", "scheduler",
@@ -54,17 +55,17 @@ class ComposeTest {
     static void requireDaemonAndImages() throws Exception {
         // Asked with a limit, and before Testcontainers is: without a daemon, or without its helper images, that waits for minutes.
         assumeTrue(succeeds("docker", "version", "--format", "{{.Server.Version}}"),
-                "skipped: no daemon of Docker's answers");
-        assumeTrue(succeeds("docker", "compose", "version"), "skipped: there is no docker compose");
+                "no daemon of Docker's answers");
+        assumeTrue(succeeds("docker", "compose", "version"), "there is no docker compose");
         Matcher tag = TAG.matcher(Files.readString(FILE));
         assertThat(tag.find()).isTrue();
         for (String name : IMAGES) {
             String image = "myriad/" + name + ":" + tag.group(1);
             assumeTrue(succeeds("docker", "image", "inspect", image),
-                    "skipped: there is no image " + image + "; see docs/compose.md");
+                    "there is no image " + image + "; see docs/compose.md");
         }
         assumeTrue("true".equals(System.getenv("TESTCONTAINERS_RYUK_DISABLED")),
-                "skipped: without TESTCONTAINERS_RYUK_DISABLED=true an image would be pulled");
+                "without TESTCONTAINERS_RYUK_DISABLED=true an image would be pulled");
     }
 
     @Test

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * promises. An example without a check fails. One that creates a cluster is followed by the rest of its section in that
  * cluster; the others run in a default one.
  */
-@Tag("peers")
+@Tag("examples")
 class DocExamplesTest {
     private static final String CREATE = "./myriad create cluster";
     private static final String CONTAINER = ".status.containerStatuses[0]";

@@ -54,7 +54,7 @@ class PrometheusTest {
     static void create() throws Exception {
         assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(
                 directory -> Files.isExecutable(Path.of(directory, "prometheus"))),
-                "skipped: there is no prometheus on the PATH; Debian has it as a package of that name");
+                "there is no prometheus on the PATH; Debian has it as a package of that name");
         myriad = new MyriadCommand(home);
         myriad.run("create", "cluster", "--name", NAME, "--nodes", "2", "--stores", "3", "--wait", "8m");
         system = new RunningSystem(myriad, NAME);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A cluster with several of everything, in which leaders hand over, each process is killed, and everything is stopped and
  * started. In order.
  */
+@Tag("replicated")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicatedClusterTest {
     private static final int STORES = 3;
