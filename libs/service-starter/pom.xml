@@ -12,6 +12,10 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>metrics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>flags</artifactId>
     </dependency>
     <dependency>

@@ -70,6 +70,11 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>metrics</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>

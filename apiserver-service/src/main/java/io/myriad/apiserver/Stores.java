@@ -86,7 +86,6 @@ final class Stores implements AutoCloseable {
         EtcdStore opened = parts.add(new EtcdStore(new EtcdConnection(servers, options.caFile(), options.certFile(),
                 options.keyFile(), EtcdConnection.DEFAULT_REQUEST_TIMEOUT_MILLIS)));
         Gauge.builder("apiserver_storage_size_bytes", opened, EtcdStore::databaseBytes)
-                .description("Size of the database file of a store's member, in bytes.")
                 .tag("storage_cluster_id", "etcd-" + number).register(metrics);
         return opened;
     }

@@ -14,6 +14,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.metrics.MetricCatalog;
 
 /**
  * The page {@code /metrics/resources}: what each pod requests, and its limits. The scheduler itself keeps less of pods, so
@@ -34,14 +35,8 @@ final class PodResourcesPage implements Supplier<String> {
 
     @Override
     public String get() {
-        StringBuilder requests = new StringBuilder("""
-                # HELP kube_pod_resource_request What a pod requests
-                # TYPE kube_pod_resource_request gauge
-                """);
-        StringBuilder limits = new StringBuilder("""
-                # HELP kube_pod_resource_limit What a pod may use
-                # TYPE kube_pod_resource_limit gauge
-                """);
+        StringBuilder requests = new StringBuilder(MetricCatalog.header("kube_pod_resource_request"));
+        StringBuilder limits = new StringBuilder(MetricCatalog.header("kube_pod_resource_limit"));
         String next = "";
         do {
             ListPage page = client.list(ApiPath.of(Resources.PODS), Selection.ALL, PAGE_PODS, next);

@@ -36,8 +36,7 @@ final class CronJobWriter {
         this.context = context;
         this.writes = writes;
         this.recorder = context.recorder("cronjob-controller");
-        this.skew = Timer.builder("cronjob_controller_job_creation_skew_duration").description(
-                "Time between when a cronjob is scheduled to be run, and when the corresponding job is created")
+        this.skew = Timer.builder("cronjob_controller_job_creation_skew_duration")
                 .serviceLevelObjectives(SKEW_BOUNDS).register(context.registry());
     }
 

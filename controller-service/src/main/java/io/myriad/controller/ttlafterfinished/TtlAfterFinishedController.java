@@ -37,7 +37,6 @@ public final class TtlAfterFinishedController implements LoopController {
         this.jobs = context.informers().jobs();
         this.loop = ControlLoop.over(jobs, context, workers, this::reconcile);
         this.delay = Timer.builder("ttl_after_finished_controller_job_deletion_duration")
-                .description("The time it took to delete the job since it became eligible for deletion")
                 .serviceLevelObjectives(BOUNDS).register(context.registry());
         jobs.addHandler(ControlLoop.enqueueing(loop));
     }

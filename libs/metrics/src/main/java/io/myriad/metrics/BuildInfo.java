@@ -44,8 +44,8 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
 
     /** Adds it in Prometheus' text format, as upstream's components have it. */
     void write(StringBuilder out) {
-        out.append("# HELP kubernetes_build_info What was built; the value is always 1\n");
-        out.append("# TYPE kubernetes_build_info gauge\nkubernetes_build_info{build_date=\"").append(date)
+        out.append(MetricCatalog.header("kubernetes_build_info"));
+        out.append("kubernetes_build_info{build_date=\"").append(date)
                 .append("\",compiler=\"").append(compiler).append("\",git_commit=\"").append(commit)
                 .append("\",git_tree_state=\"").append(treeState()).append("\",git_version=\"").append(VERSION)
                 .append("\",go_version=\"\",major=\"").append(MAJOR).append("\",minor=\"").append(MINOR)

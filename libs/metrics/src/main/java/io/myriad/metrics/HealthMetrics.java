@@ -33,12 +33,10 @@ public final class HealthMetrics implements Supplier<String> {
 
     @Override
     public String get() {
-        StringBuilder out = new StringBuilder("# HELP kubernetes_healthcheck Whether a check passed the last time\n")
-                .append("# TYPE kubernetes_healthcheck gauge\n");
+        StringBuilder out = new StringBuilder(MetricCatalog.header("kubernetes_healthcheck"));
         checks.forEach((labels, results) -> out.append("kubernetes_healthcheck{").append(labels).append("} ")
                 .append(results.good ? 1 : 0).append('\n'));
-        out.append("# HELP kubernetes_healthchecks_total How often a check passed or failed\n")
-                .append("# TYPE kubernetes_healthchecks_total counter\n");
+        out.append(MetricCatalog.header("kubernetes_healthchecks_total"));
         checks.forEach((labels, results) -> {
             write(out, labels, "error", results.failed.sum());
             write(out, labels, "success", results.passed.sum());

@@ -53,22 +53,21 @@ public record ProcessMetrics(double cpuSeconds, long residentBytes, long virtual
 
     /** Adds what is known in Prometheus' text format, under the names that all upstream components have. */
     public void write(StringBuilder out) {
-        sample(out, "process_cpu_seconds_total", "counter", "Total user and system CPU time spent in seconds.",
+        sample(out, "process_cpu_seconds_total",
                 cpuSeconds < 0 ? "" : Double.toString(cpuSeconds));
-        sample(out, "process_resident_memory_bytes", "gauge", "Resident memory size in bytes.", whole(residentBytes));
-        sample(out, "process_virtual_memory_bytes", "gauge", "Virtual memory size in bytes.", whole(virtualBytes));
-        sample(out, "process_open_fds", "gauge", "Number of open file descriptors.", whole(openFiles));
-        sample(out, "process_max_fds", "gauge", "Maximum number of open file descriptors.", whole(filesMax));
+        sample(out, "process_resident_memory_bytes", whole(residentBytes));
+        sample(out, "process_virtual_memory_bytes", whole(virtualBytes));
+        sample(out, "process_open_fds", whole(openFiles));
+        sample(out, "process_max_fds", whole(filesMax));
     }
 
     private static String whole(long value) {
         return value < 0 ? "" : Long.toString(value);
     }
 
-    private static void sample(StringBuilder out, String name, String type, String help, String value) {
+    private static void sample(StringBuilder out, String name, String value) {
         if (!value.isEmpty()) {
-            out.append("# HELP ").append(name).append(' ').append(help).append("\n# TYPE ").append(name).append(' ')
-                    .append(type).append('\n').append(name).append(' ').append(value).append('\n');
+            out.append(MetricCatalog.header(name)).append(name).append(' ').append(value).append('\n');
         }
     }
 }

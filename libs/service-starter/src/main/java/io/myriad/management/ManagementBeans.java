@@ -21,13 +21,19 @@ import org.springframework.boot.web.server.reactive.ReactiveWebServerFactory;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.http.server.reactive.HttpHandler;
 
+import io.myriad.metrics.MetricCatalog;
+
 /** The beans that every service has. */
 final class ManagementBeans {
     private ManagementBeans() {}
 
     static void register(GenericApplicationContext context, int port) {
         context.registerBean(PrometheusMeterRegistry.class,
-                () -> new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+                () -> {
+                    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+                    registry.config().meterFilter(MetricCatalog.descriptions());
+                    return registry;
+                });
         if (port == 0) {
             return;
         }

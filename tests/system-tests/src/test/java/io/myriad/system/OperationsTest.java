@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
@@ -27,6 +28,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.metrics.MetricCatalog;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +42,9 @@ class OperationsTest {
             "etcd_network_peer_received_bytes_total");
     /** What is there from the first failure on. */
     private static final Set<String> FAILURES = Set.of("apiserver_dropped_requests_total", "etcd_request_errors_total");
+    /** The metrics that Micrometer and Spring Boot register. */
+    private static final Pattern LIBRARY_METRICS = Pattern
+            .compile("(jvm|process|system|disk|executor|logback|application|http_server|reactor|spring)_");
     /** The services by the names of upstream's components. */
     private static final Map<String, String> SERVICES = Map.of("kube-apiserver", "apiserver",
             "kube-controller-manager", "controller", "kube-scheduler", "scheduler", "kubelet", "hollow-nodes");
@@ -131,7 +136,7 @@ class OperationsTest {
     }
 
     @Test
-    void everyMetricThatUpstreamSupportsIsThere() throws Exception {
+    void everyMetricThatUpstreamSupportsIsThereAndAllAreDocumented() throws Exception {
         try (KubernetesClient client = system.client()) {
             Await.until("every metric that upstream supports", PATIENCE, () -> {
                 client.raw("/api/v1/namespaces/default/configmaps?dryRun=All", "POST",
@@ -143,6 +148,32 @@ class OperationsTest {
                 return true;
             });
         }
+        // By now the workload has also registered the meters that exist only after their first use.
+        for (Map.Entry<String, Integer> service : system.metricsPorts().entrySet()) {
+            assertDocumented(service.getKey(), system.metrics(service.getKey(), service.getValue()));
+        }
+    }
+
+    /** Every metric has a help text, and all but those of libraries are as the reference describes them. */
+    private static void assertDocumented(String service, String page) {
+        Map<String, MetricCatalog.Metric> table = new TreeMap<>();
+        MetricCatalog.all().forEach(metric -> table.put(metric.name(), metric));
+        List<String> problems = new ArrayList<>();
+        for (UpstreamMetric shown : UpstreamMetric.shown(page).values()) {
+            MetricCatalog.Metric documented = table.get(shown.name());
+            if (documented != null) {
+                if (!documented.type().equals(shown.type()) || !documented.labels().equals(List.copyOf(shown.labels()))
+                        || !page.contains(MetricCatalog.header(shown.name()))) {
+                    problems.add(shown + " differs from " + documented);
+                }
+            } else if (!table.containsKey(shown.name().replaceFirst("_max$", ""))
+                    && !LIBRARY_METRICS.matcher(shown.name()).lookingAt()) {
+                problems.add(shown + " is not in metrics.txt");
+            } else if (!Pattern.compile("# HELP " + shown.name() + " \\S").matcher(page).find()) {
+                problems.add(shown.name() + " has no help text");
+            }
+        }
+        assertThat(problems).as(service).isEmpty();
     }
 
     private static List<String> differencesFromUpstream(KubernetesClient client) throws Exception {
