@@ -1,14 +1,13 @@
 package io.myriad.store;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.support.GenericApplicationContext;
 
-import io.myriad.store.raft.ReplicatedLog;
+import io.myriad.metrics.MetricsText;
 import io.myriad.store.server.member.StoreMember;
 
 /** Registers the store's beans and its health indicator. */
@@ -26,25 +25,14 @@ final class StoreConfiguration {
     }
 
     private static StoreService service(GenericApplicationContext context, StoreOptions options) {
-        StoreService service = new StoreService(options);
+        PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
+        StoreService service = new StoreService(options, registry, new MetricsText(registry::scrape));
         service.failed().thenAccept(reason -> {
             log.error("Store failed, exiting for restart: {}", reason);
             // Not on this thread: it is the log's, which the context waits for.
             new Thread(context::close, "store-end").start();
         });
-        gaugeLeadership(context.getBean(MeterRegistry.class), service);
         return service;
-    }
-
-    /** The leader's state, next to the JVM metrics. All other metrics are on the store's own page. */
-    private static void gaugeLeadership(MeterRegistry registry, StoreService service) {
-        Gauge.builder("etcd_server_has_leader", service, self -> leadership(self).known() ? 1 : 0).register(registry);
-        Gauge.builder("etcd_server_is_leader", service, self -> leadership(self).local() ? 1 : 0).register(registry);
-    }
-
-    private static ReplicatedLog.Leadership leadership(StoreService service) {
-        StoreMember member = service.member();
-        return member == null ? ReplicatedLog.Leadership.NONE : member.log().leadership();
     }
 
     /**

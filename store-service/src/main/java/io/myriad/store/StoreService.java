@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.certificates.Reloaded;
 import io.myriad.management.ReloadedTls;
 import io.myriad.management.Service;
+import io.myriad.metrics.MetricsText;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.Member;
 import io.myriad.store.raft.PeerTransport;
@@ -47,14 +49,15 @@ final class StoreService implements Service {
     private static final long SINGLE_MEMBER_LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final StoreOptions options;
-    private final StoreMetrics metrics = new StoreMetrics();
+    private final StoreMetrics metrics;
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private volatile @Nullable StoreMember member;
     private volatile List<Integer> clientPorts = List.of();
     private volatile boolean caughtUp;
 
-    StoreService(StoreOptions options) {
+    StoreService(StoreOptions options, MeterRegistry registry, MetricsText metricsText) {
+        this.metrics = new StoreMetrics(registry, metricsText);
         this.options = options;
     }
 

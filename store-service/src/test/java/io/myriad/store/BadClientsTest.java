@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +75,8 @@ class BadClientsTest {
 
     /** Serves the store once more, with these limits; a port for both protocols and one for pages. */
     private GrpcEndpoint start(ClientLimits limits) throws IOException {
-        metrics = new StoreMetrics();
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        metrics = new StoreMetrics(registry, registry::scrape);
         InetSocketAddress here = new InetSocketAddress("127.0.0.1", 0);
         GrpcEndpoint endpoint = new GrpcEndpoint(store.member(), metrics,
                 List.of(new GrpcEndpoint.Listen(here, GrpcEndpoint.Serving.ALL, null, true),
@@ -115,7 +118,7 @@ class BadClientsTest {
     private long refused(String reason) {
         assertThat(metrics).isNotNull();
         String line = "myriad_store_refused_connections_total{reason=\"" + reason + "\"} ";
-        return metrics.registry().text().lines().filter(each -> each.startsWith(line))
+        return metrics.text().lines().filter(each -> each.startsWith(line))
                 .mapToLong(each -> (long) Double.parseDouble(each.substring(line.length()))).sum();
     }
 
@@ -216,7 +219,7 @@ class BadClientsTest {
                 socket.close();
             }
         }
-        await("their ends", () -> metrics.registry().text().lines().anyMatch("myriad_store_connections 0"::equals));
+        await("their ends", () -> metrics.text().lines().anyMatch("myriad_store_connections 0"::equals));
         assertServes(endpoint);
     }
 

@@ -50,16 +50,6 @@ public enum HeapShare {
         return heapBytes / PERCENT * (shared ? togetherPercent : alonePercent);
     }
 
-    /** Adds all shares in Prometheus' text format. */
-    public static void write(StringBuilder out) {
-        out.append("# HELP myriad_heap_share_bytes What a part of the service may take of the heap\n");
-        out.append("# TYPE myriad_heap_share_bytes gauge\n");
-        for (HeapShare share : values()) {
-            out.append("myriad_heap_share_bytes{share=\"").append(share.label()).append("\"} ").append(share.bytes())
-                    .append('\n');
-        }
-    }
-
     /** Its name in metrics. */
     public String label() {
         return name().toLowerCase(java.util.Locale.ROOT);

@@ -30,12 +30,4 @@ class HeapShareTest {
         assertThat(Stream.of(HeapShare.values()).mapToLong(share -> share.of(HEAP, true)).sum())
                 .isLessThanOrEqualTo(MOST);
     }
-
-    @Test
-    void showsEveryShare() {
-        StringBuilder text = new StringBuilder();
-        HeapShare.write(text);
-        assertThat(text).contains("# TYPE myriad_heap_share_bytes gauge\n",
-                "myriad_heap_share_bytes{share=\"api_objects\"} " + API_OBJECTS.bytes() + "\n");
-    }
 }

@@ -1,39 +1,43 @@
 package io.myriad.store.value;
 
-import java.util.concurrent.atomic.LongAdder;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
-import io.myriad.store.metrics.MetricRegistry;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 
 /** Metrics of the value store. */
 public final class ValueMetrics {
+    private static final long FIRST_BUCKET_NANOS = 100_000;
+    private static final int BUCKETS = 17;
 
-    private final MetricRegistry.Histogram roundTrips;
-    private final LongAdder sent;
-    private final LongAdder received;
-    private final LongAdder failures = new LongAdder();
+    private final Timer roundTrips;
+    private final Counter sent;
+    private final Counter received;
+    private final Counter failures;
 
-    /** Registers the metrics. Call it once per registry. */
-    public ValueMetrics(MetricRegistry registry) {
-        roundTrips = registry.histogram("myriad_value_store_round_trip_duration_seconds",
-                "The latency distributions of round trips to the value store; one carries many commands.", 0.0001, 17);
-        MetricRegistry.CounterFamily bytes = registry.counters("myriad_value_store_bytes_total",
-                "Bytes of keys and values that were sent to the value store and received from it.");
-        sent = bytes.with("direction=\"sent\"");
-        received = bytes.with("direction=\"received\"");
-        registry.counter("myriad_value_store_failures_total",
-                "Round trips and connections to the value store that failed.", failures::sum);
+    public ValueMetrics(MeterRegistry registry) {
+        roundTrips = Timer.builder("myriad_value_store_round_trip_duration_seconds")
+                .serviceLevelObjectives(IntStream.range(0, BUCKETS)
+                        .mapToObj(i -> Duration.ofNanos(FIRST_BUCKET_NANOS << i)).toArray(Duration[]::new))
+                .register(registry);
+        sent = registry.counter("myriad_value_store_bytes_total", "direction", "sent");
+        received = registry.counter("myriad_value_store_bytes_total", "direction", "received");
+        failures = registry.counter("myriad_value_store_failures_total");
     }
 
     void answered(long nanos) {
-        roundTrips.record(nanos);
+        roundTrips.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     void sent(long bytes) {
-        sent.add(bytes);
+        sent.increment((double) bytes);
     }
 
     void received(long bytes) {
-        received.add(bytes);
+        received.increment((double) bytes);
     }
 
     void failed() {

@@ -6,14 +6,13 @@ import java.util.UUID;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
-
-import io.myriad.store.metrics.MetricRegistry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -73,6 +72,6 @@ final class FakeRedisTest extends ExternalValuesContract {
     ExternalValues create() throws IOException {
         UUID id = UUID.randomUUID();
         return RedisValues.open(ValueStoreOptions.parse(server.url()), new ValueNamespace(id, id),
-                new ValueMetrics(new MetricRegistry()));
+                new ValueMetrics(new SimpleMeterRegistry()));
     }
 }

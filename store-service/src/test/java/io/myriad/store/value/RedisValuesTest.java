@@ -22,6 +22,8 @@ import io.lettuce.core.SocketOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CertificateAuthority;
-import io.myriad.store.metrics.MetricRegistry;
 import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,7 +54,7 @@ final class RedisValuesTest extends ExternalValuesContract {
     private static long lastMember;
 
     private final AtomicLong clock = new AtomicLong();
-    private final MetricRegistry registry = new MetricRegistry();
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     @BeforeAll
     static void startServer() throws Exception {
@@ -180,7 +181,7 @@ final class RedisValuesTest extends ExternalValuesContract {
             values.flush();
             assertThat(values.get(3, 0)).isEqualTo(bytes("after"));
             assertThat(values.get(2, 0)).isNull();
-            assertThat(registry.text()).doesNotContain("myriad_value_store_failures_total 0\n");
+            assertThat(registry.scrape()).doesNotContain("myriad_value_store_failures_total 0.0\n");
         }
     }
 
@@ -445,10 +446,10 @@ final class RedisValuesTest extends ExternalValuesContract {
             values.put(1, 1, bytes("1234"));
             values.flush();
             values.get(1, 0);
-            assertThat(registry.text()).contains("myriad_value_store_round_trip_duration_seconds_count 2\n",
-                    "myriad_value_store_bytes_total{direction=\"sent\"} " + (3 * 35 + 2 * 8) + "\n",
-                    "myriad_value_store_bytes_total{direction=\"received\"} 8\n",
-                    "myriad_value_store_failures_total 0\n");
+            assertThat(registry.scrape()).contains("myriad_value_store_round_trip_duration_seconds_count 2\n",
+                    "myriad_value_store_bytes_total{direction=\"sent\"} " + (3 * 35 + 2 * 8) + ".0\n",
+                    "myriad_value_store_bytes_total{direction=\"received\"} 8.0\n",
+                    "myriad_value_store_failures_total 0.0\n");
         }
     }
 

@@ -1,8 +1,10 @@
 package io.myriad.store.server.endpoint;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,27 +16,25 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.metrics.MetricRegistry;
 import io.myriad.store.server.options.ClientLimits;
 
 /** Counts client connections, refuses those above the limit and closes idle or slow ones. */
 final class ClientConnections {
+    private static final String REFUSED = "myriad_store_refused_connections_total";
     private final ClientLimits limits;
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final LongAdder tooMany;
-    private final LongAdder tooSlow;
-    private final LongAdder silent;
-    private final LongAdder malformed;
+    private final Counter tooMany;
+    private final Counter tooSlow;
+    private final Counter silent;
+    private final Counter malformed;
 
-    ClientConnections(ClientLimits limits, MetricRegistry registry) {
+    ClientConnections(ClientLimits limits, MeterRegistry registry) {
         this.limits = limits;
-        MetricRegistry.CounterFamily refused = registry.counters("myriad_store_refused_connections_total",
-                "Connections of clients that were closed, by reason.");
-        this.tooMany = refused.with("reason=\"connections\"");
-        this.tooSlow = refused.with("reason=\"timeout\"");
-        this.silent = refused.with("reason=\"silence\"");
-        this.malformed = refused.with("reason=\"malformed\"");
-        registry.gauge("myriad_store_connections", "Open connections of clients.", open::size);
+        this.tooMany = registry.counter(REFUSED, "reason", "connections");
+        this.tooSlow = registry.counter(REFUSED, "reason", "timeout");
+        this.silent = registry.counter(REFUSED, "reason", "silence");
+        this.malformed = registry.counter(REFUSED, "reason", "malformed");
+        Gauge.builder("myriad_store_connections", open::size).register(registry);
     }
 
     ClientLimits limits() {
@@ -62,7 +62,7 @@ final class ClientConnections {
         return closeAfter(channel, millis, tooSlow);
     }
 
-    private static Future<?> closeAfter(Channel channel, long millis, LongAdder reason) {
+    private static Future<?> closeAfter(Channel channel, long millis, Counter reason) {
         return channel.eventLoop().schedule(() -> {
             reason.increment();
             channel.unsafe().close(channel.voidPromise());

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
-
-import io.myriad.store.metrics.MetricRegistry;
 
 /** The checks of {@code /livez} and {@code /readyz}, run one after the other. Names and texts are those of etcd. */
 final class HealthChecks {
@@ -28,13 +27,12 @@ final class HealthChecks {
 
     private final String kind;
     private final Map<String, Check> checks;
-    private final MetricRegistry.CounterFamily counts;
+    private final MeterRegistry registry;
 
-    /** @param counts by kind, check and outcome */
-    HealthChecks(String kind, Map<String, Check> checks, MetricRegistry.CounterFamily counts) {
+    HealthChecks(String kind, Map<String, Check> checks, MeterRegistry registry) {
         this.kind = kind;
         this.checks = checks;
-        this.counts = counts;
+        this.registry = registry;
     }
 
     Set<String> names() {
@@ -59,8 +57,8 @@ final class HealthChecks {
         }
         String name = names.next();
         java.util.Objects.requireNonNull(checks.get(name)).run(problem -> {
-            counts.with("type=\"" + kind + "\",name=\"" + name + "\",status=\""
-                    + (problem == null ? "success" : "error") + "\"").increment();
+            registry.counter("etcd_server_healthchecks_total", "type", kind, "name", name, "status",
+                    problem == null ? "success" : "error").increment();
             details.append(problem == null ? "[+]" + name + " ok\n" : "[-]" + name + " failed: " + problem + "\n");
             next(names, healthy && problem == null, details, outcome);
         });

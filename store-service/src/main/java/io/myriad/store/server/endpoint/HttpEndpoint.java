@@ -87,7 +87,7 @@ final class HttpEndpoint {
 
     /** A page for all checks, and one for each. */
     private void add(String kind, Map<String, HealthChecks.Check> each) {
-        HealthChecks checks = new HealthChecks(kind, each, metrics.healthChecks());
+        HealthChecks checks = new HealthChecks(kind, each, metrics.registry());
         pages.put("/" + kind, (query, answer) -> checks.run(query.parameters().getOrDefault("exclude", List.of()),
                 outcome -> answer(outcome, query, answer)));
         for (String name : checks.names()) {

@@ -17,8 +17,8 @@ import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.WatchAgent;
 import io.myriad.store.mvcc.Watcher;
 import io.myriad.store.server.auth.Tokens;
+import io.myriad.store.server.member.GrpcMetrics;
 import io.myriad.store.server.member.StoreMember;
-import io.myriad.store.server.member.StoreMetrics;
 import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Statuses;
@@ -97,7 +97,7 @@ public final class WatchService {
                 ? identity.error()
                 : AuthRules.checkRead(auth, identity.at(auth, tokens), keys);
         if (denied != null) {
-            stream.refuse("rpc error: code = " + StoreMetrics.goName(Statuses.of(denied).getStatus().getCode())
+            stream.refuse("rpc error: code = " + GrpcMetrics.goName(Statuses.of(denied).getStatus().getCode())
                     + " desc = " + denied.text());
             return;
         }
