@@ -1,14 +1,13 @@
 package io.myriad.control.client;
 
 /**
- * What a server answered, whatever the status.
+ * An HTTP response with any status code.
  *
  * @param status the HTTP status code
  * @param contentType the media type with its parameters, or empty
- * @param retryAfterSeconds when it wants to be asked again, or -1
- * @param body the bytes
+ * @param retryAfterSeconds the value of the Retry-After header, or -1
  */
-@SuppressWarnings("ArrayRecordComponent") // a body is handed over, never compared
+@SuppressWarnings("ArrayRecordComponent") // the body is only passed on, never compared
 record Answer(int status, String contentType, long retryAfterSeconds, byte[] body) {
     /** Whether the server rejected the request because of load. */
     boolean overloaded() {

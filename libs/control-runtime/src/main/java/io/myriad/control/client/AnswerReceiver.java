@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.control.http.HttpReceiver;
 
-/** Gathers an answer. */
+/** Buffers a complete HTTP response. */
 class AnswerReceiver implements HttpReceiver {
-    /** A list of 200,000 pods is half as large. */
+    /** Maximum body size, twice that of a list of 200,000 pods. */
     private static final int BODY_BYTES_MAX = 1 << 30;
 
     final CompletableFuture<Answer> answer = new CompletableFuture<>();
@@ -34,7 +34,7 @@ class AnswerReceiver implements HttpReceiver {
         try {
             return text == null ? -1 : Long.parseLong(text);
         } catch (NumberFormatException e) {
-            return -1; // a date, which API servers do not send
+            return -1; // an HTTP date, which API servers do not send
         }
     }
 

@@ -27,8 +27,8 @@ import io.myriad.api.schema.Schema;
  * {@link StatusException} if a server rejected the request and {@link TransportException} if none responded. Requests
  * rejected because of load are retried, at another server if there is one; see {@link ClientOptions}.
  *
- * <p>{@link #fenced} returns a client for leaders: its writes pass a {@link WriteFence}, so that a process that lost
- * its lease without noticing writes nothing.
+ * <p>{@link #fenced} returns a client for leaders: its writes must pass a {@link WriteFence}, so that a process that
+ * lost its lease without noticing writes nothing.
  */
 public final class ApiClient implements AutoCloseable {
     private static final String PARTIAL = ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
@@ -42,27 +42,27 @@ public final class ApiClient implements AutoCloseable {
         this.fence = fence;
     }
 
-    /** A client with these options; connects at the first request. */
+    /** Creates a client. It connects on the first request. */
     public static ApiClient create(ClientOptions options, MeterRegistry registry) {
         return new ApiClient(new Transport(options, registry, System::nanoTime,
                 () -> ThreadLocalRandom.current().nextLong()), null);
     }
 
-    /** The same client, whose writes have to pass the fence. Closing it closes nothing. */
+    /** Returns a view of this client whose writes must pass the fence. Closing the view has no effect. */
     public ApiClient fenced(WriteFence newFence) {
         return new ApiClient(transport, newFence);
     }
 
-    /** The servers it was given. */
+    /** Returns the configured API servers. */
     public List<URI> servers() {
         return transport.options().servers();
     }
 
-    // ---- requests -------------------------------------------------------------------------------------------
+    // ---- requests
 
     /**
-     * Sends a request as it is. The future fails with {@link StatusException} or {@link TransportException}; cancelling it
-     * gives the request up. Continuations run on virtual threads and may block.
+     * Sends a raw request. The future fails with {@link StatusException} or {@link TransportException}; cancelling it
+     * aborts the request. Continuations run on virtual threads and may block.
      */
     public CompletableFuture<ApiResponse> sendAsync(ApiRequest request) {
         WriteFence gate = request.method().equals("GET") ? null : fence;
@@ -78,7 +78,7 @@ public final class ApiClient implements AutoCloseable {
         return gate.pass(() -> new Exchange(transport, request, gate::admits).start(), succeeded);
     }
 
-    /** Sends a request and waits for the answer. */
+    /** Sends a request and blocks for the response. */
     public ApiResponse send(ApiRequest request) {
         return await(sendAsync(request));
     }
@@ -91,7 +91,7 @@ public final class ApiClient implements AutoCloseable {
         return bytes.get();
     }
 
-    /** Waits for a future of this client and throws what it failed with. */
+    /** Waits for a future of this client and rethrows its failure. */
     public static <T> T await(CompletableFuture<T> future) {
         try {
             return future.get();
@@ -106,20 +106,20 @@ public final class ApiClient implements AutoCloseable {
             if (cause instanceof StatusException || cause instanceof TransportException) {
                 throw (RuntimeException) cause;
             }
-            if (cause instanceof CancellationException) { // of the request that this future depends on
+            if (cause instanceof CancellationException) { // the underlying request was cancelled
                 throw new TransportException("cancelled", true, null);
             }
             throw new IllegalStateException(cause);
         }
     }
 
-    // ---- objects --------------------------------------------------------------------------------------------
+    // ---- objects
 
     public ObjectNode get(ApiPath path) {
         return send(ApiRequest.of("GET", path.text()).withAccept(accept(path, ""))).tree();
     }
 
-    /** The object, or null when there is none. */
+    /** Gets an object, or returns null if it does not exist. */
     public @Nullable ObjectNode find(ApiPath path) {
         try {
             return get(path);
@@ -131,7 +131,7 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    /** Creates the object in the collection {@code path}; returns it as the server stored it. */
+    /** Creates an object in the collection {@code path}, and returns the stored object. */
     public ObjectNode create(ApiPath path, ObjectNode object) {
         return await(createAsync(path, object));
     }
@@ -140,7 +140,7 @@ public final class ApiClient implements AutoCloseable {
         return write("POST", path, ApiRequest.JSON, object);
     }
 
-    /** Replaces the object; its {@code metadata.resourceVersion} decides whether a change in between is a conflict. */
+    /** Updates an object. If its {@code metadata.resourceVersion} is set, a concurrent change causes a conflict. */
     public ObjectNode update(ApiPath path, ObjectNode object) {
         return await(updateAsync(path, object));
     }
@@ -169,14 +169,14 @@ public final class ApiClient implements AutoCloseable {
                 .thenApply(ApiResponse::tree);
     }
 
-    /** Server-side apply under this manager name; {@code force} takes fields from other managers. */
+    /** Performs a server-side apply as the given field manager. {@code force} takes ownership of conflicting fields. */
     public ObjectNode apply(ApiPath path, String fieldManager, boolean force, ObjectNode object) {
         return send(ApiRequest.of("PATCH", path.text())
                 .withQuery(ApiRequest.query(Map.of("fieldManager", fieldManager, "force", Boolean.toString(force))))
                 .withBody(PatchType.APPLY.mediaType(), Json.write(object))).tree();
     }
 
-    /** Deletes an object; returns what the server says, the object on its way out or a Status. */
+    /** Deletes an object. Returns the server's response: the terminating object or a Status. */
     public ObjectNode delete(ApiPath path, DeleteOptions options) {
         return await(deleteAsync(path, options));
     }
@@ -185,13 +185,13 @@ public final class ApiClient implements AutoCloseable {
         return write("DELETE", path, ApiRequest.JSON, options.body());
     }
 
-    // ---- collections ----------------------------------------------------------------------------------------
+    // ---- collections
 
     /**
-     * One page of a consistent list.
+     * Requests one page of a consistent list.
      *
-     * @param limit the largest number of items, 0 for all
-     * @param continueToken of the page before, or empty
+     * @param limit the maximum number of items, or 0 for all
+     * @param continueToken the token from the previous page, or empty
      */
     public CompletableFuture<ListPage> listAsync(ApiPath path, Selection selection, int limit, String continueToken) {
         Map<String, String> query = query(selection);
@@ -202,14 +202,14 @@ public final class ApiClient implements AutoCloseable {
                 .thenApply(ListPage::of);
     }
 
-    /** One page of a consistent list. */
+    /** Returns one page of a consistent list. */
     public ListPage list(ApiPath path, Selection selection, int limit, String continueToken) {
         return await(listAsync(path, selection, limit, continueToken));
     }
 
     /**
-     * Watches a collection. Returns at once; the listener hears of everything else. No retries: the caller decides
-     * what to do when it ends.
+     * Starts a watch on a collection and returns immediately. Events and errors go to the listener. The watch is not
+     * retried; the caller decides what to do when it ends.
      */
     public Watch watch(ApiPath path, Selection selection, WatchOptions options, WatchListener listener) {
         Map<String, String> query = query(selection);
@@ -225,7 +225,10 @@ public final class ApiClient implements AutoCloseable {
                 .withAccept(accept(path, selection.metadataOnly() ? PARTIAL : "")), listener);
     }
 
-    /** Protobuf where the type has it, which costs both sides a fraction of JSON; JSON for custom resources. */
+    /**
+     * Returns the Accept header: protobuf for built-in types, which is much cheaper for both sides, and JSON for custom
+     * resources.
+     */
     private static String accept(ApiPath path, String parameters) {
         boolean builtin = Schema.builtin().resource(path.resource()) != null;
         return builtin

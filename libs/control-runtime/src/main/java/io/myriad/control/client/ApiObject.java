@@ -18,9 +18,10 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 
 /**
- * An object as the server sent it, protobuf or JSON. Metadata are read out of the bytes; {@link #tree} decodes the whole.
- * Bytes and tree are shared, so they must not be changed. May be kept: it is no larger than its bytes until the tree is
- * asked for, and {@link #snapshot} drops that again. The tree is made by one thread; everything else is safe to share.
+ * An API object in the server's encoding, protobuf or JSON. Metadata is read directly from the bytes; {@link #tree}
+ * decodes the whole object. Bytes and tree are shared and must not be modified. An instance retains only its bytes
+ * until the tree is requested, and {@link #snapshot} drops the tree again. Only one thread may request the tree;
+ * everything else is thread-safe.
  */
 public final class ApiObject {
     private static final ObjectType MANAGED_FIELDS = Schema.builtin()
@@ -34,17 +35,17 @@ public final class ApiObject {
         this.tree = tree;
     }
 
-    /** An object that is a tree. */
+    /** Wraps a decoded tree. */
     public static ApiObject of(ObjectNode tree) {
         return new ApiObject(null, tree);
     }
 
-    /** An object that is bytes: protobuf in its envelope, or JSON. The array is kept. */
+    /** Wraps an encoded object: protobuf in its envelope, or JSON. The array is not copied. */
     public static ApiObject of(byte[] data) {
         return new ApiObject(ObjectBytes.of(data), null);
     }
 
-    /** The bytes, to read single fields from. */
+    /** Returns the encoded form, from which single fields can be read. */
     public ObjectBytes bytes() {
         ObjectBytes known = bytes;
         if (known == null) {
@@ -54,12 +55,12 @@ public final class ApiObject {
         return known;
     }
 
-    /** The same object as bytes only, for keeping. */
+    /** Returns this object without its decoded tree, for caching. */
     public ApiObject snapshot() {
         return new ApiObject(bytes(), null);
     }
 
-    /** The object as a tree, decoded at the first call. */
+    /** Returns the shared tree, which is decoded on the first call. */
     public ObjectNode tree() {
         ObjectNode known = tree;
         if (known == null) {
@@ -69,15 +70,14 @@ public final class ApiObject {
         return known;
     }
 
-    /** The object as a tree of the caller's own, to be changed. */
+    /** Returns a mutable copy of the tree. */
     public ObjectNode copy() {
         ObjectBytes known = bytes;
         return known == null ? tree().deepCopy() : decode(known);
     }
 
     /**
-     * What the object says, as a tree of the caller's own: it lacks the managed fields, which are as long as the rest and
-     * concern servers alone.
+     * Returns a mutable copy without {@code managedFields}, which is as large as the rest and only the API server uses.
      */
     public ObjectNode content() {
         ObjectBytes known = bytes;
@@ -142,28 +142,26 @@ public final class ApiObject {
                 : bytes().resourceVersion();
     }
 
-    /** The labels; immutable. */
+    /** Returns an immutable map of the labels. */
     public Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
         bytes().labels(labels::put);
         return Map.copyOf(labels);
     }
 
-    /** The annotations; immutable. */
+    /** Returns an immutable map of the annotations. */
     public Map<String, String> annotations() {
         Map<String, String> annotations = new LinkedHashMap<>();
         bytes().annotations(annotations::put);
         return Map.copyOf(annotations);
     }
 
-    /** The finalizers. */
     public List<String> finalizers() {
         List<String> finalizers = new ArrayList<>(2);
         bytes().finalizers(finalizers::add);
         return List.copyOf(finalizers);
     }
 
-    /** The owner references. */
     public List<ObjectBytes.OwnerReference> ownerReferences() {
         List<ObjectBytes.OwnerReference> owners = new ArrayList<>(1);
         bytes().ownerReferences(owners::add);

@@ -6,36 +6,36 @@ import java.nio.charset.StandardCharsets;
 import io.myriad.api.GroupVersionResource;
 
 /**
- * Where a collection, an object or a subresource is found. Immutable; made step by step:
+ * The URL path of a collection, an object or a subresource. Immutable, and built step by step:
  * {@code ApiPath.of(PODS).in("default").named("web-0").sub("status")}.
  *
- * @param resource group, version and plural
+ * @param resource the group, version and plural name
  * @param namespace the namespace, or empty for cluster-scoped resources and for all namespaces
  * @param name the object's name, or empty for the collection
  * @param subresource such as {@code status}, or empty
  */
 public record ApiPath(GroupVersionResource resource, String namespace, String name, String subresource) {
-    /** The collection of all objects of a resource. */
+    /** Returns the path of a resource's collection across all namespaces. */
     public static ApiPath of(GroupVersionResource resource) {
         return new ApiPath(resource, "", "", "");
     }
 
-    /** The same, in this namespace; empty means cluster-scoped or all namespaces. */
+    /** Returns this path within a namespace. Empty means cluster-scoped or all namespaces. */
     public ApiPath in(String newNamespace) {
         return new ApiPath(resource, newNamespace, name, subresource);
     }
 
-    /** The object of this name. */
+    /** Returns the path of the named object. */
     public ApiPath named(String newName) {
         return new ApiPath(resource, namespace, newName, subresource);
     }
 
-    /** A subresource of the object. */
+    /** Returns the path of a subresource of the object. */
     public ApiPath sub(String newSubresource) {
         return new ApiPath(resource, namespace, name, newSubresource);
     }
 
-    /** The path of the URL: {@code /apis/apps/v1/namespaces/default/deployments/web/scale}. */
+    /** Returns the URL path, such as {@code /apis/apps/v1/namespaces/default/deployments/web/scale}. */
     public String text() {
         StringBuilder path = new StringBuilder(96);
         path.append(resource.group().isEmpty() ? "/api/" : "/apis/").append(resource.apiVersion());
@@ -57,7 +57,7 @@ public record ApiPath(GroupVersionResource resource, String namespace, String na
         return text();
     }
 
-    /** Names are nearly always plain; only RBAC's and a few others hold colons and the like. */
+    /** Percent-encodes a path segment. Few names need it, such as RBAC names with colons. */
     static String encode(String segment) {
         for (int i = 0; i < segment.length(); i++) {
             char c = segment.charAt(i);

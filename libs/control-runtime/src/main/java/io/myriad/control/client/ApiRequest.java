@@ -7,23 +7,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, independent of the server that will answer it.
+ * An API request, independent of the server that will handle it.
  *
  * @param method GET, POST, PUT, PATCH or DELETE
- * @param path the path, beginning with a slash
- * @param query the query without the question mark, or empty; see {@link #query(Map)}
- * @param contentType of the body; ignored without one
- * @param body the body, or null; not copied, so it must not change until the answer is there
- * @param accept the media types wanted, best first
- * @param timeoutMillis until the whole answer must be there, all retries included; 0 for the client's default
+ * @param path the path, starting with a slash
+ * @param query the query string without the question mark, or empty; see {@link #query(Map)}
+ * @param contentType the media type of the body; ignored if there is none
+ * @param body the body, or null; it is not copied and must not change until the request completes
+ * @param accept the acceptable media types in order of preference
+ * @param timeoutMillis the timeout for the complete response, including retries; 0 for the client's default
  */
-@SuppressWarnings("ArrayRecordComponent") // a body is handed over, never compared
+@SuppressWarnings("ArrayRecordComponent") // the body is only passed on, never compared
 public record ApiRequest(String method, String path, String query, String contentType, byte @Nullable [] body,
         String accept, long timeoutMillis) {
     public static final String JSON = "application/json";
     public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
 
-    /** A request without a body that wants JSON. */
+    /** Creates a request without a body that accepts JSON. */
     public static ApiRequest of(String method, String path) {
         return new ApiRequest(method, path, "", JSON, null, JSON, 0);
     }
@@ -44,12 +44,12 @@ public record ApiRequest(String method, String path, String query, String conten
         return new ApiRequest(method, path, query, contentType, body, accept, newTimeoutMillis);
     }
 
-    /** Whether sending it twice does no harm. */
+    /** Whether the request is safe to retry. */
     boolean idempotent() {
         return method.equals("GET");
     }
 
-    /** The parameters as a query, in the map's order; those with an empty value are left out. */
+    /** Encodes parameters as a query string, in the map's order. Empty values are omitted. */
     public static String query(Map<String, String> parameters) {
         StringBuilder query = new StringBuilder();
         parameters.forEach((name, value) -> {

@@ -9,13 +9,13 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-/** The client's figures under client-go's names, so that dashboards for upstream's components fit. */
+/** Client metrics with client-go's names, so that dashboards for upstream's components work. */
 final class ClientMetrics {
     private record Answer(String code, String method, String host) {}
 
     private record Latency(String verb, String host) {}
 
-    /** In milliseconds. */
+    /** The buckets of the request latency histogram. */
     private static final Duration[] BOUNDS = LongStream.of(5, 25, 100, 250, 500, 1000, 2000, 4000, 8000, 15_000,
             30_000, 60_000).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
 
@@ -29,7 +29,9 @@ final class ClientMetrics {
         this.retries = registry.counter("rest_client_request_retries");
     }
 
-    /** An attempt is over; {@code code} is the HTTP code or {@code <error>} when no answer came. */
+    /**
+     * Records a completed attempt. {@code code} is the HTTP status code, or {@code <error>} if there was no response.
+     */
     void answered(String code, String method, String host, long nanos) {
         answers.computeIfAbsent(new Answer(code, method, host),
                 key -> registry.counter("rest_client_requests", "code", key.code, "method", key.method, "host",

@@ -6,24 +6,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client reaches the API.
+ * The options of an API client.
  *
- * @param servers API servers of one cluster, at least one; any of them will do for any request
- * @param credentials who we are and whom we trust
- * @param userAgent the User-Agent, which is also the manager name of fields we write: {@code kube-scheduler/myriad}
- * @param connections connections opened at once per server; requests are spread over them, and over more when they are full
- * @param requestsMax requests under way at most, and as many watches that are being opened; see {@link ConcurrencyLimit}
- * @param streamsPerConnection requests and watches at a time on one connection; servers refuse more than they announce,
- *            kube-apiserver announces 100
- * @param requestTimeoutMillis from the sending of a request until the whole answer must be there, retries included; not
- *            for watches
- * @param retriesMax how often a request is sent again at most
+ * @param servers at least one API server of the cluster; any of them can serve any request
+ * @param credentials the client's identity and trusted CAs
+ * @param userAgent the User-Agent, which also determines the field manager of writes: {@code kube-scheduler/myriad}
+ * @param connections the number of connections per server over which requests are spread; more are opened when these
+ *         are full
+ * @param requestsMax the maximum number of in-flight requests, and separately of watches being established; see
+ *         {@link ConcurrencyLimit}
+ * @param streamsPerConnection the maximum number of concurrent requests and watches per connection; servers reject more
+ *         than they announce, which is 100 for kube-apiserver
+ * @param requestTimeoutMillis the timeout from sending a request until its complete response, including retries; does
+ *         not apply to watches
+ * @param retriesMax the maximum number of retries per request
  * @param proxy an {@code http} or {@code socks5} proxy that tunnels all connections, or null to connect directly
  */
 public record ClientOptions(List<URI> servers, Credentials credentials, String userAgent, int connections,
         int requestsMax, int streamsPerConnection, long requestTimeoutMillis, int retriesMax,
         @Nullable URI proxy) {
-    /** Less than API servers let wait of one client: 50 requests in each of 6 queues. */
+    /** Below what API Priority and Fairness queues for one client: 50 requests in each of 6 queues. */
     private static final int REQUESTS_MAX = 200;
 
     public ClientOptions {
@@ -33,12 +35,12 @@ public record ClientOptions(List<URI> servers, Credentials credentials, String u
         }
     }
 
-    /** The defaults with these servers, or with the kubeconfig's own when the list is empty. */
+    /** Returns the default options for the given servers, or for the kubeconfig's server if the list is empty. */
     public static ClientOptions of(KubeConfig config, List<URI> servers, String userAgent) {
         return of(servers.isEmpty() ? List.of(config.server()) : servers, config.credentials(), userAgent);
     }
 
-    /** The defaults with these servers and credentials. */
+    /** Returns the default options for the given servers and credentials. */
     public static ClientOptions of(List<URI> servers, Credentials credentials, String userAgent) {
         return new ClientOptions(servers, credentials, userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, null);
     }

@@ -9,21 +9,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many requests of a client are under way. The others wait here, where they cost the server nothing and are
- * not rejected. The limit halves when the server rejects requests because of load, and grows by one with as many answers
- * as it allows requests, like the window of a TCP connection. Thread-safe.
+ * Limits a client's in-flight requests. Further requests are queued in the client, where they cost the server nothing
+ * and cannot be rejected. Like TCP's congestion window, the limit halves when the server rejects requests because of
+ * load, and grows by one per full window of responses. Thread-safe.
  */
 final class ConcurrencyLimit {
-    /** Requests that may wait; more fail at once. */
+    /** Maximum number of queued requests; further ones fail immediately. */
     private static final int WAITING_MAX = 100_000;
 
-    /** What is limited. */
+    /** A request that is subject to the limit. */
     interface Request {
-        /** Sends it. Returns null if nobody wants the answer any more; must not throw. */
+        /** Sends the request. Returns null if it has been cancelled. Must not throw. */
         @Nullable
         CompletableFuture<Answer> send();
 
-        /** Takes the answer, or why there is none. May block: by then others can be sent. */
+        /** Receives the response or the error. May block, since the request's slot has already been released. */
         void answered(@Nullable Answer answer, @Nullable Throwable error);
     }
 
@@ -37,8 +37,8 @@ final class ConcurrencyLimit {
     private boolean closed;
 
     /**
-     * @param max the limit to begin with, which is also the highest
-     * @param executor sends requests that had to wait
+     * @param max the initial and maximum limit
+     * @param executor sends the requests that were queued
      */
     ConcurrencyLimit(int max, Executor executor, LongSupplier nanoTime) {
         this.max = max;
@@ -49,9 +49,9 @@ final class ConcurrencyLimit {
     }
 
     /**
-     * Sends a request now, or when its turn has come.
+     * Sends a request now, or queues it if the limit is reached.
      *
-     * @param again whether it has been sent before: then it comes before those that have not
+     * @param again whether it is a retry, which goes to the front of the queue
      */
     void submit(Request request, boolean again) {
         synchronized (this) {
@@ -99,7 +99,7 @@ final class ConcurrencyLimit {
     private void adapt(boolean overloaded, long sentNanos) {
         if (!overloaded) {
             limit = Math.min(max, limit + 1 / limit);
-        } else if (sentNanos - halvedAtNanos >= 0) { // Requests sent before say nothing about the new limit.
+        } else if (sentNanos - halvedAtNanos >= 0) { // Requests sent before the last decrease say nothing about the new limit.
             limit = Math.max(1, Math.min(limit, underWay) / 2);
             halvedAtNanos = nanoTime.getAsLong();
         }
@@ -113,17 +113,17 @@ final class ConcurrencyLimit {
         return waiting.remove();
     }
 
-    /** How many requests may be under way now. */
+    /** Returns the current limit. */
     synchronized int limit() {
         return (int) limit;
     }
 
-    /** How many requests wait. */
+    /** Returns the number of queued requests. */
     synchronized int waiting() {
         return waiting.size();
     }
 
-    /** Sends all that wait. To be called when the client is closed, so that they fail. */
+    /** Flushes the queue. Called when the client is closed, so that the queued requests fail. */
     void close() {
         List<Request> left;
         synchronized (this) {

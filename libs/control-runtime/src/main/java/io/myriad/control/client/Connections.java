@@ -12,12 +12,12 @@ import io.myriad.certificates.CredentialChain;
 import io.myriad.control.http.ServerConnection;
 
 /**
- * The connections behind an {@link ApiClient}. Requests are spread over several per server, and another one is opened
- * when all are full. One that stopped answering, is being closed by the server, or was made with a certificate that has been
- * renewed is retired: it gets no further requests, and is closed after its last. Thread-safe.
+ * The connection pool of an {@link ApiClient}. Requests are spread over several connections per server, and another is
+ * opened when all are full. A connection that is unresponsive, is being closed by the server, or uses a rotated
+ * certificate is retired: it gets no new requests and is closed after its last one. Thread-safe.
  */
 final class Connections implements AutoCloseable {
-    /** Servers close idle connections too, after 90 s. */
+    /** The idle timeout, below the 90 s after which servers close idle connections. */
     private static final long IDLE_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Opens a connection; must not block. */
@@ -25,7 +25,7 @@ final class Connections implements AutoCloseable {
         ServerConnection open(URI server, @Nullable CredentialChain identity);
     }
 
-    /** A connection with the number of its requests. */
+    /** A connection and its number of active streams. */
     static final class Connection {
         final ServerConnection http;
         private final URI server;
@@ -54,8 +54,8 @@ final class Connections implements AutoCloseable {
     }
 
     /**
-     * The connection with the fewest requests of those that have room; a new one when fewer are open than wanted, or all
-     * are full. To be given back by {@link #release}.
+     * Returns the least loaded connection with spare capacity. Opens a new one if there are fewer than configured or
+     * all are full. The caller must {@link #release} it.
      */
     Connection acquire(URI server) {
         CredentialChain identity = options.credentials().identity().get();
@@ -63,7 +63,7 @@ final class Connections implements AutoCloseable {
             if (closed) {
                 throw new TransportException("client is closed", false, null);
             }
-            for (int i = open.size() - 1; i >= 0; i--) { // backwards, as it may be removed
+            for (int i = open.size() - 1; i >= 0; i--) { // backwards, since retiring may remove the element
                 if (open.get(i).identity != identity) {
                     retire(open.get(i));
                 }
@@ -102,7 +102,7 @@ final class Connections implements AutoCloseable {
         return !connection.retired && connection.server.equals(server) && connection.http.capacity() > 0;
     }
 
-    /** The request is over. */
+    /** Releases a connection's stream after a request has completed. */
     synchronized void release(Connection connection) {
         connection.streams--;
         connection.idleSinceNanos = nanoTime.getAsLong();
@@ -111,7 +111,7 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    /** Takes a connection that does not answer out of use, which leaves its other requests to their own timeouts. */
+    /** Retires an unresponsive connection. Its other requests continue until their own timeouts. */
     synchronized void replace(Connection connection) {
         retire(connection);
     }
@@ -123,7 +123,7 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    /** Closes connections that are not used; to be called every few seconds. */
+    /** Closes idle and dead connections. Must be called every few seconds. */
     synchronized void sweep() {
         for (Connection one : List.copyOf(open)) {
             if (one.http.capacity() == 0
@@ -133,7 +133,7 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    /** How many are open and in use. */
+    /** Returns the number of open connections that are not retired. */
     synchronized int count() {
         int count = 0;
         for (Connection one : open) {

@@ -18,30 +18,30 @@ import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
 
 /**
- * Who the client is and whom it trusts.
+ * A client's identity and trust configuration.
  *
- * @param identity gives the client's certificate and key, or null where it has none; the same object until they change,
- *            which is when connections are replaced
- * @param trust decides about a server's certificate; null leaves that to the JDK's authorities
- * @param bearerToken gives the token for each request, or null where the client has none; never logged
+ * @param identity supplies the client certificate and key, or null if there is none; a new instance signals rotation,
+ *         which replaces the connections
+ * @param trust verifies server certificates; null for the JDK's default CAs
+ * @param bearerToken supplies the token for each request, or null if there is none; never logged
  */
 public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullable TrustManager trust,
         Supplier<@Nullable String> bearerToken) {
-    /** Of a client that says nothing about itself. */
+    /** The credentials of an anonymous client. */
     public static final Credentials NONE = new Credentials(() -> null, null, () -> null);
 
-    /** The client's chain, leaf first; empty where it has none. */
+    /** Returns the client's certificate chain, leaf first; empty if it has none. */
     public List<X509Certificate> certificates() {
         CredentialChain own = identity.get();
         return own == null ? List.of() : own.chain();
     }
 
     /**
-     * A TLS context for another server than the API's, out of PEM text.
+     * Builds a TLS context from PEM data, for servers other than the API server.
      *
-     * @param authorities whom to trust; null for the JDK's
-     * @param anyServer whether to trust everybody instead
-     * @param certificate the client's, or null
+     * @param authorities the trusted CAs, or null for the JDK's defaults
+     * @param anyServer whether to skip server certificate verification
+     * @param certificate the client certificate, or null
      */
     public static SSLContext tls(byte @Nullable [] authorities, boolean anyServer, byte @Nullable [] certificate,
             byte @Nullable [] key) throws GeneralSecurityException {
@@ -50,7 +50,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
                 .tls();
     }
 
-    /** A TLS context for clients that are not {@link ApiClient}s. */
+    /** Builds a TLS context for HTTP clients other than {@link ApiClient}. */
     public SSLContext tls() {
         CredentialChain own = identity.get();
         try {
@@ -63,7 +63,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
         }
     }
 
-    /** Certificate and key out of PEM text; null where one of them is missing. */
+    /** Parses a PEM certificate and key. Returns null if either is missing. */
     static @Nullable CredentialChain identity(byte @Nullable [] certificate, byte @Nullable [] key)
             throws GeneralSecurityException {
         return certificate == null || key == null
@@ -71,7 +71,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
                 : new CredentialChain(PemKeys.parsePrivateKey(text(key)), PemKeys.parseCertificates(text(certificate)));
     }
 
-    /** Trusts the authorities of a PEM text; null for the JDK's. */
+    /** Returns a trust manager for PEM CA certificates, or null, meaning the JDK's defaults, if there are none. */
     static @Nullable TrustManager trust(byte @Nullable [] authorities) throws GeneralSecurityException {
         return authorities == null ? null : TrustedAuthorities.of(PemKeys.parseCertificates(text(authorities)));
     }

@@ -5,19 +5,19 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What to say with a DELETE.
+ * The options of a DELETE request.
  *
  * @param propagation {@code Background}, {@code Foreground}, {@code Orphan}, or null for the kind's default
- * @param gracePeriodSeconds null for the object's own
- * @param uid only if the object still has this uid; null for any
- * @param resourceVersion only if the object still has this version; null for any
+ * @param gracePeriodSeconds the grace period, or null for the object's default
+ * @param uid the UID precondition, or null
+ * @param resourceVersion the resource version precondition, or null
  */
 public record DeleteOptions(@Nullable String propagation, @Nullable Integer gracePeriodSeconds, @Nullable String uid,
         @Nullable String resourceVersion) {
-    /** The defaults of the kind. */
+    /** Uses the kind's defaults, without preconditions. */
     public static final DeleteOptions DEFAULT = new DeleteOptions(null, null, null, null);
 
-    /** Only the object of this uid, so that a successor of the same name is never hit. */
+    /** Returns options with a UID precondition, so that a recreated object of the same name is never deleted. */
     public static DeleteOptions ofUid(String uid) {
         return new DeleteOptions(null, null, uid, null);
     }

@@ -19,7 +19,7 @@ final class DiscardingReceiver extends AnswerReceiver {
     public void head(int status, Function<String, @Nullable String> fields) {
         super.head(status, fields);
         successful = status == HttpURLConnection.HTTP_OK;
-        discardedBytes.set(0); // An earlier attempt may have received a part.
+        discardedBytes.set(0); // An earlier attempt may have received part of the body.
     }
 
     @Override

@@ -16,24 +16,24 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 
-/** The resources that the API server serves, from aggregated discovery, cached. Thread-safe. */
+/** A cache of the API server's resources, from aggregated discovery. Thread-safe. */
 public final class Discovery {
     private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    /** For so long a kind that was not served is taken to be unknown. */
+    /** How long a kind that was not served is cached as unknown. */
     private static final long UNKNOWN_KIND_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
-     * A resource.
+     * A served API resource.
      *
-     * @param name group, version and plural
+     * @param name its group, version and plural name
      * @param kind the kind of its objects
-     * @param namespaced whether they live in namespaces
-     * @param verbs what can be done with them
+     * @param namespaced whether its objects are namespaced
+     * @param verbs the supported verbs
      */
     public record ApiResource(GroupVersionResource name, GroupVersionKind kind, boolean namespaced,
             Set<String> verbs) {}
 
-    /** What was found at one time. */
+    /** The result of one discovery. */
     public static final class Snapshot {
         private final List<ApiResource> preferred;
         private final Map<GroupVersionKind, ApiResource> byKind;
@@ -48,28 +48,28 @@ public final class Discovery {
             this.startedNanos = startedNanos;
         }
 
-        /** Each resource once, in the version its group prefers. */
+        /** Returns each resource once, in its group's preferred version. */
         public List<ApiResource> preferred() {
             return preferred;
         }
 
-        /** The resource of a kind, in exactly this version; null where there is none. */
+        /** Returns the resource of a kind in exactly this version, or null. */
         public @Nullable ApiResource kind(GroupVersionKind kind) {
             return byKind.get(kind);
         }
 
-        /** The kind of a resource's objects; null where there is none of this name in exactly this version. */
+        /** Returns the kind of a resource in exactly this version, or null. */
         public @Nullable GroupVersionKind kindOf(GroupVersionResource name) {
             return byKind.values().stream().filter(resource -> resource.name().equals(name)).map(ApiResource::kind)
                     .findAny().orElse(null);
         }
 
-        /** Group versions that could not be asked, because an extension server is away. */
+        /** Returns the group versions whose discovery failed because an extension API server is unavailable. */
         public List<String> missing() {
             return missing;
         }
 
-        /** When asking began; what was served then is in here. */
+        /** Returns when this discovery started. It includes every resource that was served at that time. */
         public long startedNanos() {
             return startedNanos;
         }
@@ -84,7 +84,7 @@ public final class Discovery {
         this.nanoTime = nanoTime;
     }
 
-    /** What is served, as of {@code sinceNanos} or later; asks only when what is known is older. */
+    /** Returns a snapshot no older than {@code sinceNanos}, refreshing the cache only if necessary. */
     public synchronized Snapshot since(long sinceNanos) {
         Snapshot known = last;
         if (known != null && known.startedNanos - sinceNanos >= 0) {
@@ -100,13 +100,13 @@ public final class Discovery {
         return found;
     }
 
-    /** The resource of a kind, or null; looks again for a kind that was not served some time ago. */
+    /** Returns the resource of a kind, or null. An unknown kind refreshes the cache unless it is recent. */
     public @Nullable ApiResource find(GroupVersionKind kind) {
         ApiResource known = known().kind(kind);
         return known != null ? known : since(nanoTime.getAsLong() - UNKNOWN_KIND_NANOS).kind(kind);
     }
 
-    /** What is served, as of any time; asks only the first time. */
+    /** Returns the cached snapshot regardless of its age, running discovery only on the first call. */
     public synchronized Snapshot known() {
         Snapshot known = last;
         return known != null ? known : since(nanoTime.getAsLong());
@@ -121,7 +121,7 @@ public final class Discovery {
             for (JsonNode group : list.path("items")) {
                 String name = group.path("metadata").path("name").asString("");
                 Set<String> seen = new HashSet<>();
-                for (JsonNode version : group.path("versions")) { // the preferred one comes first
+                for (JsonNode version : group.path("versions")) { // the preferred version comes first
                     String versionName = version.path("version").asString("");
                     if (version.path("freshness").asString("").equals("Stale")) {
                         missing.add(name + "/" + versionName);

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.StatusException;
 
 /**
- * A request until its final answer: sends it, and again when the server refused it for load (429, or an answer with
- * Retry-After), or when it surely was not taken (no connection), or when sending it twice does no harm. Retries are
- * bounded in number and by the request's time, which begins when the {@link ConcurrencyLimit} lets it go.
+ * One request with its retries. It is retried if the server rejected it because of load (429, or a response with
+ * Retry-After), if it certainly was not sent (no connection), or if it is idempotent. Retries are limited in number and
+ * by the request's timeout, which starts when the {@link ConcurrencyLimit} admits it.
  */
 final class Exchange implements ConcurrencyLimit.Request {
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -30,7 +30,7 @@ final class Exchange implements ConcurrencyLimit.Request {
     private long deadlineNanos;
     private int retries;
 
-    /** @param admitted whether the request may be sent; asked before each attempt */
+    /** @param admitted whether the request may be sent; checked before each attempt */
     Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted) {
         this(transport, request, admitted, AnswerReceiver::new);
     }
@@ -46,7 +46,7 @@ final class Exchange implements ConcurrencyLimit.Request {
                 : request.timeoutMillis();
     }
 
-    /** Starts it. Cancelling the future gives the request up. */
+    /** Starts the request. Cancelling the future aborts it. */
     CompletableFuture<ApiResponse> start() {
         try {
             transport.limit.submit(this, false);
@@ -129,7 +129,7 @@ final class Exchange implements ConcurrencyLimit.Request {
         long retryAfterSeconds = response.retryAfterSeconds();
         long delay = -1;
         if (response.overloaded()) {
-            // Servers tell everybody the same number: spread the return over a quarter more.
+            // All clients get the same Retry-After, so add up to 25 % of jitter.
             long asked = TimeUnit.SECONDS.toNanos(Math.max(0, retryAfterSeconds));
             delay = Math.max(backoffNanos(), asked + (asked == 0 ? 0 : transport.random.nextLong(asked / 4 + 1)));
         }
@@ -147,7 +147,7 @@ final class Exchange implements ConcurrencyLimit.Request {
         transport.after(delayNanos, () -> transport.limit.submit(this, true));
     }
 
-    /** Doubles with each retry; half of it is random, so that clients do not come back together. */
+    /** Returns the exponential backoff. Half of it is random, so that clients do not retry in lockstep. */
     private long backoffNanos() {
         long ceiling = Math.min(DELAY_MAX_NANOS, FIRST_DELAY_NANOS << Math.min(retries, 10));
         return ceiling / 2 + transport.random.nextLong(ceiling / 2 + 1);

@@ -30,17 +30,17 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.certificates.CredentialChain;
 
 /**
- * A kubeconfig's {@code exec} credential plugin, as managed clusters use them. It is run once at first, and again when its
- * credentials expire. Thread-safe.
+ * A kubeconfig's {@code exec} credential plugin, as used by managed clusters. It runs once initially, and again when
+ * its credentials expire. Thread-safe.
  */
 final class ExecPlugin {
     private static final Logger log = LoggerFactory.getLogger(ExecPlugin.class);
     private static final Set<String> API_VERSIONS = Set.of("client.authentication.k8s.io/v1",
             "client.authentication.k8s.io/v1beta1");
-    /** A person may have to log in. */
+    /** Generous, because the plugin may prompt the user to log in. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
-    /** The shortest time between two runs, also if the plugin fails or returns credentials that have expired. */
+    /** The minimum interval between runs, even if the plugin fails or returns expired credentials. */
     private static final Duration RUN_INTERVAL_MIN = Duration.ofSeconds(5);
 
     private record Issued(@Nullable String token, @Nullable CredentialChain identity, Instant renewal) {}
@@ -51,12 +51,12 @@ final class ExecPlugin {
     private volatile Issued issued;
 
     /**
-     * Runs the plugin.
+     * Runs the plugin for the first time.
      *
-     * @param cluster the cluster that it may be told about
-     * @param authorities that cluster's certificate authorities, or null
-     * @throws IOException if it cannot be run, fails, or prints no credentials
-     * @throws IllegalArgumentException if its settings are invalid
+     * @param cluster the cluster entry, passed to the plugin if it sets {@code provideClusterInfo}
+     * @param authorities that cluster's CA certificates, or null
+     * @throws IOException if the plugin cannot be started, fails, or prints no credentials
+     * @throws IllegalArgumentException if its configuration is invalid
      */
     ExecPlugin(KubeConfigEntry exec, KubeConfigEntry cluster, byte @Nullable [] authorities, InstantSource clock)
             throws IOException {
@@ -130,7 +130,10 @@ final class ExecPlugin {
         return clock.instant().isBefore(issued.renewal) ? issued : renewed();
     }
 
-    /** The last credentials stay in use while the plugin fails; the server's 401 tells the caller. */
+    /**
+     * Returns the credentials, renewing them if they have expired. If the plugin fails, the old ones stay in use and
+     * the caller gets the server's 401.
+     */
     private synchronized Issued renewed() {
         if (!clock.instant().isBefore(issued.renewal)) {
             try {

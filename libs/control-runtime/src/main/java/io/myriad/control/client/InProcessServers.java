@@ -11,7 +11,7 @@ import io.myriad.control.http.ServerConnection;
  * java.util.ServiceLoader}.
  */
 public interface InProcessServers {
-    /** A connection to the server at this address, or null when it is not in this JVM, or not now. */
+    /** Returns a connection to the server at this address, or null if it is not currently running in this JVM. */
     @Nullable
     ServerConnection connect(URI server, Credentials credentials);
 }

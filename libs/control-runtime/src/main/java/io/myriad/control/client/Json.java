@@ -10,7 +10,7 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.MalformedException;
 
-/** Bytes to trees and back, for what this client sends and receives. */
+/** Encodes and decodes the JSON bodies of this client. */
 final class Json {
     private Json() {}
 

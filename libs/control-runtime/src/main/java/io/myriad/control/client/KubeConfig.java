@@ -25,35 +25,35 @@ import io.myriad.files.TextFile;
  * The current context of a service's kubeconfig file: server, certificate authorities, client certificate and key,
  * token, and credential plugin. Unsupported settings, such as proxies, are rejected rather than ignored.
  *
- * @param server the server the context names
- * @param credentials who we are and whom we trust
- * @param authorities the certificates of whom we trust, PEM; empty when the file names none
+ * @param server the context's server URL
+ * @param credentials the client's identity and trusted CAs
+ * @param authorities the trusted CA certificates in PEM format; empty if the file names none
  */
 public record KubeConfig(URI server, Credentials credentials, String authorities) {
-    /** Tokens and certificates in files are read again after this time, as others replace them. */
+    /** Token and certificate files are reread after this time, since they may be rotated. */
     private static final long REREAD_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final Path IN_CLUSTER = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
     /**
-     * Reads a file.
+     * Reads a kubeconfig file.
      *
-     * @throws IOException when the file or one it refers to cannot be read
-     * @throws IllegalArgumentException when it is not a usable kubeconfig; the message names what is wrong
+     * @throws IOException if the file, or one that it references, cannot be read
+     * @throws IllegalArgumentException if it is not a usable kubeconfig; the message names the problem
      */
     public static KubeConfig read(Path file) throws IOException {
         return read(file, System::nanoTime, InstantSource.system(), KubeConfig::reject);
     }
 
     /**
-     * Reads the file that describes a webhook. Unsupported settings are logged and ignored, since they must not keep a
-     * server from starting; otherwise throws as {@link #read(Path)} does.
+     * Reads a webhook's kubeconfig file. Unsupported settings are logged and ignored, since they must not keep a server
+     * from starting. Otherwise throws like {@link #read(Path)}.
      */
     public static KubeConfig readWebhook(Path file) throws IOException {
         return read(file, System::nanoTime, InstantSource.system(),
                 problem -> LoggerFactory.getLogger(KubeConfig.class).warn("{}, ignoring it", problem));
     }
 
-    /** The settings of a cluster and a user that were read elsewhere; throws as {@link #read(Path)} does. */
+    /** Builds a configuration from already parsed cluster and user entries. Throws like {@link #read(Path)}. */
     public static KubeConfig of(KubeConfigEntry cluster, KubeConfigEntry user) throws IOException {
         return of(cluster, user, System::nanoTime, InstantSource.system(), KubeConfig::reject);
     }
@@ -109,7 +109,7 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         } catch (GeneralSecurityException e) {
             throw user.invalid(String.valueOf(e.getMessage()));
         }
-        // As in client-go, a token or certificate beside the plugin wins.
+        // As in client-go, a static token or certificate takes precedence over the plugin.
         if (user.values().get("exec") instanceof Map<?, ?> exec && credentials.identity().get() == null
                 && credentials.bearerToken().get() == null) {
             ExecPlugin plugin = new ExecPlugin(new KubeConfigEntry(user.file(), exec), cluster, authorities, clock);
@@ -119,7 +119,9 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
                 authorities == null ? "" : new String(authorities, StandardCharsets.UTF_8));
     }
 
-    /** What a pod is given: the service account's token and authorities, the server from the environment. */
+    /**
+     * Returns the in-cluster configuration: the service account's token and CA, and the server from the environment.
+     */
     public static KubeConfig inCluster(Map<String, String> environment) throws IOException {
         String host = environment.get("KUBERNETES_SERVICE_HOST");
         String port = environment.get("KUBERNETES_SERVICE_PORT");
@@ -140,7 +142,10 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         }
     }
 
-    /** The bytes that {@code key-data} holds or that the file {@code key} holds; inline data win, as in client-go. */
+    /**
+     * Returns the inline data of the field {@code KEY-data}, or else the content of the file named by {@code KEY}, as
+     * client-go does.
+     */
     private static byte @Nullable [] data(KubeConfigEntry entry, String key) throws IOException {
         String inline = entry.text(key + "-data");
         if (inline != null) {
@@ -175,7 +180,10 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         return path == null ? () -> null : new Reread<>(() -> TextFile.read(user.resolve(path)).strip(), nanoTime);
     }
 
-    /** What somebody else keeps fresh in files. The last good one stays in use while they are unreadable. */
+    /**
+     * A value that is periodically reloaded from externally rotated files. The last good value stays in use while they
+     * are unreadable.
+     */
     private static final class Reread<T> implements Supplier<@Nullable T> {
         /** Reads the files. */
         private interface Source<T> {
@@ -202,9 +210,9 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
                 T value = known == null ? null : known.value;
                 try {
                     T read = source.read();
-                    value = read == null || read.equals(value) ? value : read; // the same object until it changes
+                    value = read == null || read.equals(value) ? value : read; // keep the same instance while the value is unchanged
                 } catch (IOException | GeneralSecurityException | RuntimeException e) {
-                    // the server's 401 will say it
+                    // keep the old value; once it expires, the server responds with 401
                 }
                 known = new Read<>(value, now);
                 last = known;

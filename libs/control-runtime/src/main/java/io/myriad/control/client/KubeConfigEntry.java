@@ -29,8 +29,8 @@ public record KubeConfigEntry(Path file, Map<?, ?> values) {
         try {
             root = new Yaml(new SafeConstructor(options)).load(text);
         } catch (MarkedYAMLException e) {
-            throw new IllegalArgumentException(file + ": not YAML: " + e.getProblem()); // its text may hold a secret
-        } catch (RuntimeException e) { // also of other classes than its own, for values that do not fit their tags
+            throw new IllegalArgumentException(file + ": not YAML: " + e.getProblem()); // the full message may quote a secret
+        } catch (RuntimeException e) { // the parser also throws other exception types, for values that do not match their tags
             throw new IllegalArgumentException(file + ": not YAML");
         }
         if (root != null && !(root instanceof Map)) {
@@ -39,7 +39,10 @@ public record KubeConfigEntry(Path file, Map<?, ?> values) {
         return new KubeConfigEntry(file, root instanceof Map<?, ?> map ? map : Map.of());
     }
 
-    /** The {@code cluster}, {@code context} or {@code user} of this document whose name is given; null means empty. */
+    /**
+     * Returns the named {@code cluster}, {@code context} or {@code user} entry of this document. A null name is treated
+     * as empty.
+     */
     KubeConfigEntry named(String part, @Nullable String name) {
         if (values.get(part + "s") instanceof List<?> entries) {
             for (Object entry : entries) {
@@ -55,7 +58,7 @@ public record KubeConfigEntry(Path file, Map<?, ?> values) {
         throw invalid("no " + part + " named \"" + name + "\"");
     }
 
-    /** The text under a key; null if it is missing or empty. */
+    /** Returns the string value of a key, or null if it is missing or empty. */
     @Nullable
     String text(String key) {
         return values.get(key) instanceof String text && !text.isEmpty() ? text : null;

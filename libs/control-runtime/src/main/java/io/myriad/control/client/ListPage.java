@@ -14,12 +14,12 @@ import io.myriad.api.codec.WireReader;
 /**
  * One page of a list.
  *
- * @param items the objects, each with {@code apiVersion} and {@code kind}, which lists of built-in types leave out
- * @param resourceVersion the version of the list
- * @param continueToken asks for the next page, or empty on the last one
+ * @param items the objects, each with {@code apiVersion} and {@code kind}, which lists of built-in types omit
+ * @param resourceVersion the resource version of the list
+ * @param continueToken the token for the next page, or empty on the last page
  */
 public record ListPage(List<ApiObject> items, String resourceVersion, String continueToken) {
-    /** Every list message has its metadata and items under these numbers, and its metadata these fields. */
+    /** The protobuf field numbers that all list messages and their ListMeta share. */
     private static final int METADATA = 1;
     private static final int ITEMS = 2;
     private static final int RESOURCE_VERSION = 2;

@@ -1,12 +1,12 @@
 package io.myriad.control.client;
 
-/** The patch languages and their media types. */
+/** The patch types and their media types. */
 public enum PatchType {
-    /** RFC 6902. */
+    /** JSON Patch (RFC 6902). */
     JSON("application/json-patch+json"),
-    /** RFC 7386. */
+    /** JSON Merge Patch (RFC 7386). */
     MERGE("application/merge-patch+json"),
-    /** Kubernetes' own, which merges lists by key; built-in types only. */
+    /** Strategic merge patch, which merges lists by key. Built-in types only. */
     STRATEGIC("application/strategic-merge-patch+json"),
     /** Server-side apply. */
     APPLY("application/apply-patch+yaml");

@@ -2,7 +2,7 @@ package io.myriad.control.client;
 
 import io.myriad.api.GroupVersionResource;
 
-/** Names of the built-in resources that the control plane itself works with. */
+/** The built-in resources that the control plane itself uses. */
 public final class Resources {
     public static final GroupVersionResource PODS = core("pods");
     public static final GroupVersionResource NODES = core("nodes");

@@ -1,16 +1,16 @@
 package io.myriad.control.client;
 
 /**
- * Which objects of a collection a list or watch is about, and how much of them.
+ * The selectors of a list or watch, and whether it returns only metadata.
  *
- * @param labelSelector as the API writes it, or empty for all
- * @param fieldSelector such as {@code spec.nodeName=node-7}, or empty for all
- * @param metadataOnly whether only type and metadata are wanted (PartialObjectMetadata)
+ * @param labelSelector the label selector string, or empty for all objects
+ * @param fieldSelector such as {@code spec.nodeName=node-7}, or empty for all objects
+ * @param metadataOnly whether to request PartialObjectMetadata
  */
 public record Selection(String labelSelector, String fieldSelector, boolean metadataOnly) {
-    /** Every object, whole. */
+    /** Selects all objects, with all fields. */
     public static final Selection ALL = new Selection("", "", false);
-    /** Every object's metadata. */
+    /** Selects the metadata of all objects. */
     public static final Selection METADATA = new Selection("", "", true);
 
     public static Selection labels(String labelSelector) {

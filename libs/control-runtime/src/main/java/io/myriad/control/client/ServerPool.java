@@ -8,22 +8,22 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses the API server for requests. The current one is kept until a connection fails, it rejects several requests
- * in a row because of load, or it sends its client away, which is how servers share their load. The next one is chosen
- * at random. Failed servers are avoided while there is another one. Thread-safe.
+ * Selects the API server for requests. The current one is used until a connection fails, it rejects several consecutive
+ * requests because of load, or it sends GOAWAY, which is how servers rebalance clients. The next one is chosen at
+ * random, avoiding failed servers if possible. Thread-safe.
  */
 final class ServerPool {
-    /** 429 answers in a row after which another server is tried. */
+    /** The number of consecutive 429 responses after which another server is tried. */
     private static final int REFUSALS_MAX = 3;
     private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(10);
     /**
-     * How often a client goes when it is sent away: so many times in a row, then once per interval. A client with many
-     * connections can be more than a server's share, and the servers would pass it around for ever.
+     * The burst of server changes allowed on GOAWAY; after that, one per interval. A client with many connections can
+     * exceed any one server's share, and the servers would otherwise pass it around forever.
      */
     private static final int MOVES_MAX = 4;
     private static final long MOVE_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    /** A server. The number is its place in the list. */
+    /** A server and its index in the list. */
     record Server(URI uri, int number) {}
 
     private final List<Server> servers;
@@ -34,7 +34,7 @@ final class ServerPool {
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Server current;
     private int refusals;
-    /** When all moves will be allowed again. */
+    /** The time at which the full burst of server changes is available again. */
     private long restedAtNanos;
 
     ServerPool(List<URI> uris, LongSupplier nanoTime, RandomGenerator random) {
@@ -55,14 +55,14 @@ final class ServerPool {
         return servers.size();
     }
 
-    /** The server for the next request. */
+    /** Returns the server for the next request. */
     Server current() {
         return current;
     }
 
-    /** An answer came that was no refusal. */
+    /** Records a response other than 429. */
     void succeeded(Server server) {
-        if (failed[server.number] || refusals > 0) { // racy reads: at worst one more answer sets it right
+        if (failed[server.number] || refusals > 0) { // racy reads: at worst the next response corrects the state
             lock.lock();
             try {
                 failed[server.number] = false;
@@ -73,7 +73,7 @@ final class ServerPool {
         }
     }
 
-    /** A connection to the server could not be made, broke, or was silent for too long. */
+    /** Records that a connection to the server failed, broke or timed out. */
     void failed(Server server) {
         lock.lock();
         try {
@@ -85,7 +85,7 @@ final class ServerPool {
         leave(server);
     }
 
-    /** The server answered 429. */
+    /** Records a 429 response. */
     void refused(Server server) {
         boolean tooMany;
         lock.lock();
@@ -99,7 +99,7 @@ final class ServerPool {
         }
     }
 
-    /** The server asked for another connection. If the client has moved too often, that goes to the same server. */
+    /** Handles a GOAWAY by switching servers, unless the client has switched too often. */
     void sentAway(URI server) {
         lock.lock();
         try {
@@ -118,7 +118,7 @@ final class ServerPool {
         lock.lock();
         try {
             if (server != current) {
-                return; // somebody has left it already
+                return; // another thread has already switched servers
             }
             refusals = 0;
             if (servers.size() == 1) {

@@ -13,9 +13,9 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.MalformedException;
 
-/** Makes a {@link StatusException} of what a server answered instead of what was asked for. */
+/** Converts an error response to a {@link StatusException}. */
 final class StatusReader {
-    /** How much of an answer that is not a Status is quoted. */
+    /** Maximum number of bytes quoted from a response that is not a Status. */
     private static final int QUOTE_BYTES_MAX = 200;
 
     private StatusReader() {}
@@ -28,7 +28,7 @@ final class StatusReader {
                     return read(tree, code);
                 }
             } catch (TransportException | MalformedException e) {
-                // falls through to the quoted text
+                // fall back to quoting the body
             }
         }
         String quote = new String(body, 0, Math.min(body.length, QUOTE_BYTES_MAX), StandardCharsets.UTF_8).strip();
@@ -36,7 +36,7 @@ final class StatusReader {
         return new StatusException(new Status(code, reason, quote.isEmpty() ? "HTTP " + code : quote, null));
     }
 
-    /** A Status object; {@code code} stands in where it has none. */
+    /** Converts a Status object. {@code code} is the default if it has none. */
     static StatusException read(ObjectNode tree, int code) {
         int actual = tree.path("code").asInt(code);
         JsonNode details = tree.path("details");

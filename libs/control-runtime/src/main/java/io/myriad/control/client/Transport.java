@@ -32,9 +32,9 @@ import io.myriad.control.http.RefusedRequestException;
 import io.myriad.control.http.ServerConnection;
 
 /**
- * Brings requests to a server and answers back: chooses server and connection, turns what a connection fails with
- * into {@link TransportException}, ends watches that went silent. Retrying is {@link Exchange}'s business. One timer thread;
- * everything else runs on virtual threads that live as long as a callback.
+ * The transport layer of the API client: selects server and connection, converts connection errors to
+ * {@link TransportException}, and closes idle watches. {@link Exchange} handles retries. It has one timer thread;
+ * everything else runs on short-lived virtual threads.
  */
 final class Transport implements AutoCloseable {
     private static final long SWEEP_MILLIS = 5_000;
@@ -50,7 +50,10 @@ final class Transport implements AutoCloseable {
     private final Connections connections;
     private final ScheduledThreadPoolExecutor timer;
     private final Set<RunningWatch> watches = ConcurrentHashMap.newKeySet();
-    /** Of watches whose answer has not begun. When a server dies, all of its watches go to another one at once. */
+    /**
+     * Limits the watches that are being established. When a server dies, all its watches reconnect to another one at
+     * once.
+     */
     private final ConcurrencyLimit openingWatches;
     final ConcurrencyLimit limit;
     final ClientMetrics metrics;
@@ -61,7 +64,7 @@ final class Transport implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.random = random;
         this.servers = new ServerPool(options.servers(), nanoTime, random);
-        // It needs no closing, so that whoever waits for an answer learns of the end of the connection.
+        // This executor is never shut down, so pending requests are still notified when a connection closes.
         ThreadFactory threads = Thread.ofVirtual().name("api-client-", 0).factory();
         this.executor = task -> threads.newThread(task).start();
         this.network = new Network(options.credentials().trust(), options.proxy(), executor);
@@ -93,7 +96,10 @@ final class Transport implements AutoCloseable {
         return executor;
     }
 
-    /** Runs a short task later, or at once if the client is closed. Returns something whose {@code cancel} makes it not run. */
+    /**
+     * Schedules a short task, or runs it immediately if the client is closed. Cancelling the returned future prevents
+     * it from running.
+     */
     java.util.concurrent.Future<?> after(long delayNanos, Runnable task) {
         try {
             return timer.schedule(() -> executor.execute(task), delayNanos, TimeUnit.NANOSECONDS);
@@ -119,11 +125,11 @@ final class Transport implements AutoCloseable {
         }
     }
 
-    /** One attempt on the wire. Cancelling {@code answer} gives the stream up. */
+    /** One attempt of a request. Cancelling {@code answer} resets the stream. */
     record Attempt(CompletableFuture<Answer> answer, ServerPool.Server server, Connections.Connection connection,
             long startNanos) {}
 
-    /** Sends the request. */
+    /** Sends one attempt of a request. */
     Attempt attempt(ApiRequest request, AnswerReceiver receiver) {
         ServerPool.Server server = servers.current();
         Connections.Connection connection = connections.acquire(server.uri());
@@ -133,7 +139,7 @@ final class Transport implements AutoCloseable {
             HttpCall call = connection.http.send(httpRequest(request, server.uri()), receiver);
             answer.whenComplete((response, error) -> {
                 if (error != null) {
-                    call.cancel(); // in case that it was this side that gave up
+                    call.cancel(); // resets the stream if the client cancelled the request
                 }
             });
         } catch (RuntimeException e) {
@@ -161,7 +167,9 @@ final class Transport implements AutoCloseable {
                 body == null ? NO_BODY : body);
     }
 
-    /** Tells metrics and server choice how an attempt went. Returns the failure as callers see it, or null. */
+    /**
+     * Records an attempt's outcome in the metrics and the server pool. Returns the exception for the caller, or null.
+     */
     @Nullable
     TransportException finished(Attempt attempt, ApiRequest request, @Nullable Answer response,
             @Nullable Throwable error) {
@@ -183,7 +191,7 @@ final class Transport implements AutoCloseable {
         return failure;
     }
 
-    /** Gives up an attempt whose time is up; the connection may be dead, so new requests go elsewhere. */
+    /** Aborts an attempt that timed out. Its connection may be dead, so new requests use another one. */
     void abandon(Attempt attempt) {
         if (attempt.answer.cancel(true)) {
             connections.replace(attempt.connection);
@@ -236,14 +244,17 @@ final class Transport implements AutoCloseable {
         connections.close();
         limit.close();
         openingWatches.close();
-        timer.shutdown(); // What waits for another attempt fails then.
+        timer.shutdown(); // Requests that wait for a retry then fail.
     }
 
-    /** One watch on the wire, from the request to {@code closed}. */
+    /** One watch, from its request until the listener's {@code closed}. */
     private final class RunningWatch implements Watch, ConcurrencyLimit.Request {
         private final ApiRequest request;
         private final WatchListener listener;
-        /** Without an answer, which would change the limit: one resource that is not served must not hold up the others. */
+        /**
+         * Completes without a response, which would adjust the limit: one unavailable resource must not slow down other
+         * watches.
+         */
         private final CompletableFuture<Answer> begun = new CompletableFuture<>();
         private volatile @Nullable Attempt attempt;
         private volatile @Nullable WatchStream stream;
@@ -277,7 +288,7 @@ final class Transport implements AutoCloseable {
 
         @Override
         public void answered(@Nullable Answer answer, @Nullable Throwable error) {
-            // The listener hears of it from the receiver.
+            // The receiver notifies the listener.
         }
 
         void endUnsent(@Nullable TransportException why) {
@@ -291,7 +302,7 @@ final class Transport implements AutoCloseable {
             WatchStream opened = stream;
             Throwable why;
             if (stopped || error instanceof RuntimeException && !(error instanceof CancellationException)) {
-                finished(started, request, null, new CancellationException()); // this side gave up, not the server
+                finished(started, request, null, new CancellationException()); // cancelled by the client, so not a server failure
                 why = stopped ? null : error;
             } else {
                 why = finished(started, request, response, error);
@@ -306,7 +317,7 @@ final class Transport implements AutoCloseable {
             }
         }
 
-        /** Takes the answer: a stream of events, or why there is none. */
+        /** Receives the response to a watch request: an event stream or an error. */
         private final class Receiver extends AnswerReceiver {
             private @Nullable WatchStream opened;
 

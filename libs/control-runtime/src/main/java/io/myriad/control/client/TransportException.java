@@ -12,7 +12,7 @@ public final class TransportException extends RuntimeException {
     private final boolean sent;
 
     /**
-     * @param message what failed, naming the server
+     * @param message the failure, including the server's address
      * @param sent whether the request may have reached the server
      */
     public TransportException(String message, boolean sent, @Nullable Throwable cause) {
@@ -20,7 +20,7 @@ public final class TransportException extends RuntimeException {
         this.sent = sent;
     }
 
-    /** Whether the request may have reached the server; false means that nothing was done. */
+    /** Whether the request may have reached the server. If false, it certainly had no effect. */
     public boolean mayHaveBeenSent() {
         return sent;
     }

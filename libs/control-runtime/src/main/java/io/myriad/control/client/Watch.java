@@ -2,7 +2,7 @@ package io.myriad.control.client;
 
 /** A running watch. */
 public interface Watch extends AutoCloseable {
-    /** Ends it; the listener's {@code closed} follows soon, if it has not been called before. */
+    /** Stops the watch. The listener's {@code closed} is called soon, unless it already has been. */
     @Override
     void close();
 }

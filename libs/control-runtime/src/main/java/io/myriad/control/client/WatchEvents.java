@@ -9,17 +9,16 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.MalformedException;
 import io.myriad.api.codec.WireReader;
 
-/** Takes the frames of a watch apart into type and object, without decoding the object. */
+/** Splits a watch frame into event type and object, without decoding the object. */
 final class WatchEvents {
-    /** How every JSON event begins; what follows the type is the object, up to the last brace. */
+    /** The usual prefix of a JSON event. The object follows the type and extends to the last brace. */
     private static final byte[] TYPE = "{\"type\":\"".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OBJECT = "\",\"object\":".getBytes(StandardCharsets.US_ASCII);
-    /** The fields of the message WatchEvent, and of the RawExtension in it. */
+    /** The protobuf field numbers of WatchEvent and its RawExtension. */
     private static final int EVENT_TYPE = 1;
     private static final int EVENT_OBJECT = 2;
     private static final int EXTENSION_RAW = 1;
 
-    /** An event. */
     record Event(String type, ApiObject object) {}
 
     private WatchEvents() {}
@@ -40,7 +39,7 @@ final class WatchEvents {
                         ApiObject.of(Arrays.copyOfRange(frame, typeEnd + OBJECT.length, end - 1)));
             }
         }
-        ObjectNode event = Json.read(frame, offset, end - offset); // fields in another order, or spaced
+        ObjectNode event = Json.read(frame, offset, end - offset); // slow path: another field order, or whitespace
         if (!(event.path("object") instanceof ObjectNode object)) {
             throw new TransportException("watch event without an object", true, null);
         }
@@ -77,7 +76,7 @@ final class WatchEvents {
         }
     }
 
-    /** The known types without allocating one each time. */
+    /** Returns the event type, without allocating for the known ones. */
     private static String type(byte[] frame, int offset, int length) {
         for (WatchListener.EventType known : WatchListener.EventType.values()) {
             if (known.name().length() == length && known.name().charAt(0) == frame[offset]) {

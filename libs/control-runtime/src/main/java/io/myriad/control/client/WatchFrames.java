@@ -5,16 +5,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream of chunks into frames: lines for JSON, four bytes of length before each for protobuf. A frame that lies
- * whole in one chunk is handed out as part of it; only what straddles chunks is gathered. Single-threaded.
+ * Splits a stream of chunks into frames: lines for JSON, or a four-byte length prefix for protobuf. A frame within one
+ * chunk is delivered without copying; only frames that span chunks are buffered. Not thread-safe.
  */
 abstract sealed class WatchFrames {
-    /** The largest event accepted; objects are at most 3 MiB and JSON escapes can make six bytes of one. */
+    /** Maximum frame size. Objects are at most 3 MiB, and JSON escaping can expand one byte to six. */
     static final int FRAME_BYTES_MAX = 32 << 20;
-    /** A gathering buffer over this is not kept for the next frame. */
+    /** A buffer larger than this is not reused for the next frame. */
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
-    /** Receives a frame; the bytes are the receiver's only during the call. */
+    /** Receives a frame. The bytes are valid only during the call. */
     interface Receiver {
         void frame(byte[] bytes, int offset, int length);
     }
@@ -35,7 +35,7 @@ abstract sealed class WatchFrames {
         return new Lengths(receiver);
     }
 
-    /** Takes the next chunk. Returns an explanation when the stream is not acceptable, else null. */
+    /** Consumes the next chunk. Returns an error message if the stream is invalid, otherwise null. */
     abstract @Nullable String accept(byte[] chunk, int offset, int length);
 
     void gather(byte[] chunk, int offset, int length) {

@@ -3,30 +3,30 @@ package io.myriad.control.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives a watch. Calls come one after the other, never two at once, with memory effects of each visible to the next,
- * but on changing threads. A slow listener slows the stream of its watch and nothing else.
+ * Receives the events of a watch. Calls are sequential, each happening-before the next, but may come from different
+ * threads. A slow listener delays only its own watch.
  */
 public interface WatchListener {
-    /** What happened to an object. */
+    /** The type of a watch event. */
     enum EventType {
         ADDED,
         MODIFIED,
         DELETED,
-        /** Nothing happened up to the version of the object, which carries nothing else. */
+        /** Reports only the resource version up to which all events have been delivered. */
         BOOKMARK
     }
 
-    /** The server accepted the watch. */
+    /** Called when the server has accepted the watch. */
     default void opened() {}
 
-    /** An event. An exception thrown here ends the watch with it. */
+    /** Handles an event. An exception thrown here ends the watch with that cause. */
     void event(EventType type, ApiObject object);
 
     /**
-     * The watch is over; called once, last.
+     * Called exactly once, as the last call, when the watch ends.
      *
-     * @param why null when the server ended it in good order; a {@link io.myriad.api.StatusException} when it refused or
-     *            ended it with an error; {@link TransportException} when the connection broke
+     * @param why null if the server closed it normally; a {@link io.myriad.api.StatusException} if the server rejected
+     *         it or sent an error; a {@link TransportException} if the connection broke
      */
     void closed(@Nullable Throwable why);
 }

@@ -1,10 +1,11 @@
 package io.myriad.control.client;
 
 /**
- * How to watch.
+ * The options of a watch.
  *
- * @param resourceVersion events after this version; empty with {@code sendInitialEvents} for the newest state first
- * @param sendInitialEvents whether the server first sends what exists, ended by a bookmark (watch-list)
- * @param timeoutSeconds after which the server ends the watch; 0 for the server's choice
+ * @param resourceVersion the version after which events start; empty with {@code sendInitialEvents} for the latest
+ *         state
+ * @param sendInitialEvents whether the server first sends the existing objects, followed by a bookmark (WatchList)
+ * @param timeoutSeconds the time after which the server closes the watch; 0 for the server's default
  */
 public record WatchOptions(String resourceVersion, boolean sendInitialEvents, int timeoutSeconds) {}

@@ -6,8 +6,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a watch: cuts it into events and hands these to the listener, on the thread that brings it. The server is
- * told to send more when the listener is done, so a slow listener is felt by it, and nothing piles up here.
+ * The response body of a watch: splits it into events and passes them to the listener on the receiving thread. Flow
+ * control credit is returned only after the listener is done, so a slow listener applies backpressure to the server and
+ * nothing is buffered here.
  */
 final class WatchStream {
     private final WatchListener listener;
@@ -26,12 +27,12 @@ final class WatchStream {
         this.lastPieceNanos = nanoTime.getAsLong();
     }
 
-    /** When the last bytes came. */
+    /** Returns when data was last received. */
     long lastPieceNanos() {
         return lastPieceNanos;
     }
 
-    /** Tells the listener that the watch has begun. */
+    /** Notifies the listener that the watch is established. */
     void open() {
         turn.lock();
         try {
@@ -43,7 +44,10 @@ final class WatchStream {
         }
     }
 
-    /** Takes a piece of the body. Throws why the watch cannot go on: an ERROR event, an invalid one, the listener's failure. */
+    /**
+     * Consumes a chunk of the body. Throws if the watch cannot continue: on an ERROR event, an invalid event, or an
+     * exception from the listener.
+     */
     void accept(byte[] piece) {
         lastPieceNanos = nanoTime.getAsLong();
         turn.lock();
@@ -57,7 +61,7 @@ final class WatchStream {
         }
     }
 
-    /** Says goodbye to the listener, after any event that is being handled now. */
+    /** Calls the listener's {@code closed}, after any event that is currently being handled. */
     void finish(@Nullable Throwable why) {
         turn.lock();
         try {

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets writes pass only while this replica is certainly the leader, and tracks writes in flight. A leader that hands
- * over closes the fence and releases its lease after the last response, so that no write of its term can follow one of
- * the next. Thread-safe.
+ * Admits writes only while this replica is certainly the leader, and tracks in-flight writes. A leader that hands over
+ * closes the fence and releases its lease after the last response, so that no write of its term can follow one of the
+ * next. Thread-safe.
  */
 public final class WriteFence {
     private final BooleanSupplier leads;
@@ -29,23 +29,25 @@ public final class WriteFence {
     private boolean doubtful;
     private @Nullable CompletableFuture<Void> closing;
 
-    /** A closed fence. {@code leads} says whether this process may write by what it knows of its lease; any thread. */
+    /**
+     * Creates a closed fence. {@code leads} tells whether this process still holds its lease, and must be thread-safe.
+     */
     public WriteFence(BooleanSupplier leads) {
         this.leads = leads;
     }
 
-    /** Lets writes pass from now on, as long as leadership is beyond doubt. */
+    /** Admits writes from now on, for as long as this process certainly holds the lease. */
     public void open() {
-        written.clear(); // versions of an earlier term may be those of a store that was restored since
+        written.clear(); // the store may have been restored since an earlier term, which invalidates its versions
         open = true;
     }
 
     /**
-     * Lets nothing pass any more.
+     * Stops admitting writes.
      *
-     * @param graceMillis how long writes under way may still take; then they are given up
-     * @return completes when none is under way; fails with {@link TransportException} when one was given up or broke off
-     *         without an answer, so that the server may still carry it out
+     * @param graceMillis how long in-flight writes may take before they are cancelled
+     * @return completes when no write is in flight; fails with {@link TransportException} if one was cancelled or got
+     *         no response, so that the server may still execute it
      */
     public CompletableFuture<Void> close(long graceMillis) {
         CompletableFuture<Void> drained;
@@ -79,17 +81,22 @@ public final class WriteFence {
         left.forEach(write -> write.cancel(true));
     }
 
-    /** The newest resourceVersion that the writes produced, by resource: {@code replicasets.apps}. */
+    /**
+     * Returns the highest resource version that the writes produced, by group resource, such as
+     * {@code replicasets.apps}.
+     */
     public Map<String, Long> written() {
         return Map.copyOf(written);
     }
 
-    /** A write has produced an object of this version; to be called from {@code answered} of {@link #pass}. */
+    /**
+     * Records the resource version that a write produced. Call it from the {@code succeeded} callback of {@link #pass}.
+     */
     void wrote(String groupResource, String resourceVersion) {
         try {
             written.merge(groupResource, Long.parseLong(resourceVersion), Math::max);
         } catch (NumberFormatException e) {
-            // Not an object but a Status, or another server's versions.
+            // A Status instead of an object, or a server with non-numeric resource versions.
         }
     }
 
@@ -99,10 +106,10 @@ public final class WriteFence {
     }
 
     /**
-     * Sends a write if it may pass now.
+     * Sends a write if the fence admits it.
      *
-     * @param write must not throw; cancelling its future gives the request up
-     * @param succeeded gets the answer before the write counts as answered
+     * @param write sends the request and must not throw; cancelling its future aborts the request
+     * @param succeeded receives the response before the write counts as completed
      */
     <T> CompletableFuture<T> pass(Supplier<CompletableFuture<T>> write, Consumer<T> succeeded) {
         CompletableFuture<T> answer;
@@ -155,7 +162,7 @@ public final class WriteFence {
         }
     }
 
-    /** What a write gets that may not pass. */
+    /** Returns the exception for a write that the fence rejects. */
     static TransportException refusal(boolean mayHaveBeenSent) {
         return new TransportException("no longer the leader", mayHaveBeenSent, null);
     }

@@ -15,10 +15,12 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.FailureListener;
 import io.myriad.control.informer.ObjectKey;
 
-/** Records a Warning event for each object that a component cannot process, so that its owner sees why nothing happens. */
+/**
+ * Records a Warning event for each object that a component cannot process, so that its owner sees why nothing happens.
+ */
 final class FailureEvents implements FailureListener {
     private static final Logger log = LoggerFactory.getLogger(FailureEvents.class);
-    /** Objects that are being read for their kind and uid; further failures are only logged. */
+    /** Maximum number of concurrent lookups of an object's kind and UID. Further failures are only logged. */
     private static final int LOOKUPS_MAX = 64;
 
     private final ApiClient client;
@@ -32,7 +34,7 @@ final class FailureEvents implements FailureListener {
 
     @Override
     public void failed(GroupVersionResource resource, ObjectKey key, Throwable failure) {
-        // An event about an event could fail in the same way, without end.
+        // An event about an event could fail in the same way and loop forever.
         if (resource.resource().equals("events") || !lookups.tryAcquire()) {
             return;
         }

@@ -41,50 +41,50 @@ import io.myriad.control.serving.Serving;
 /**
  * One replica of a control plane component with leader election, such as kube-controller-manager or kube-scheduler.
  *
- * <p>Every replica watches the API from the start, so that a standby takes over with filled caches; only the leader's workers
- * run. To end, the workers stop, the last writes are answered, and the lease is released for another replica.
+ * <p>Every replica watches the API from the start, so that a standby takes over with warm caches; only the leader's
+ * workers run. On shutdown the workers stop, in-flight writes complete, and the lease is released for another replica.
  *
- * <p>An object that cannot be processed fails alone, with an event. A failure that the replica cannot recover from makes it
- * give up leadership and report that it is not live.
+ * <p>An object that cannot be processed gets an event and does not affect others. After an unrecoverable failure the
+ * replica gives up leadership and fails its liveness check.
  */
 public final class ReplicatedComponent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedComponent.class);
-    /** How long writes in flight may take to be answered after the workers have stopped. */
+    /** How long in-flight writes may take to complete after the workers have stopped. */
     private static final long WRITE_GRACE_MILLIS = 3_000;
     private static final long HAND_OVER_LIMIT_MILLIS = 9_000;
-    /** Shorter than the time in which the lease has to be renewed. */
+    /** Maximum wait for the caches to observe the previous leader's writes; shorter than the renew deadline. */
     private static final long CATCH_UP_LIMIT_MILLIS = 2_000;
     private static final long ELECTION_CALL_TIMEOUT_MILLIS = 2_500;
 
-    /** What a component does. */
+    /** The component's own logic, which runs on the leader. */
     public interface Workers {
-        /** Starts the informers; completes when this replica is ready to lead. */
+        /** Starts the informers. The future completes when this replica is ready to lead. */
         CompletableFuture<Void> sync();
 
-        /** Starts to work: this replica is the leader. */
+        /** Starts the workers, once this replica is the leader. */
         void startWorking();
 
-        /** Stops to work; completes when no further writes are sent. */
+        /** Stops the workers. The future completes when they send no further writes. */
         CompletableFuture<Void> stopWorking();
 
-        /** Pages of metrics beside {@code /metrics}, by path. */
+        /** Returns the metrics endpoints in addition to {@code /metrics}, by path. */
         default Map<String, Supplier<String>> pages() {
             return Map.of();
         }
     }
 
     /**
-     * How a component is run.
+     * The settings of a component.
      *
      * @param name the component's name in metrics
-     * @param api how to reach the API
+     * @param api the connection to the API server
      * @param userAgent the User-Agent; the part before the slash is the field manager of its writes
-     * @param election how the leader is elected, if there are other replicas
-     * @param serving the secure port, for health and metrics; none if the port is 0
+     * @param election the leader election settings
+     * @param serving the secure port for health and metrics; disabled if the port is 0
      */
     public record Settings(String name, ClientConnection api, String userAgent, LeaderElection election,
             Serving serving) {
-        /** As upstream's program is called. */
+        /** Returns the name of the upstream component, such as {@code kube-scheduler}. */
         private String component() {
             return userAgent.substring(0, userAgent.indexOf('/'));
         }
@@ -97,7 +97,7 @@ public final class ReplicatedComponent implements AutoCloseable {
     private final ApiClient electionClient;
     private final InformerFactory informers;
     private final InformerFactory electionInformers;
-    /** Replicas may share a host. */
+    /** The random suffix distinguishes replicas on the same host. */
     private final String identity = hostName() + "_" + UUID.randomUUID();
     private final @Nullable LeaderElector elector;
     private final LeadershipTracker leadership;
@@ -112,12 +112,12 @@ public final class ReplicatedComponent implements AutoCloseable {
     private volatile @Nullable String failure;
 
     /**
-     * Prepares everything; nothing runs before {@link #start}.
+     * Creates the component. Nothing runs before {@link #start}.
      *
-     * @param registry for metrics
-     * @param metricsText the registry's content, for {@code /metrics}
-     * @throws IOException when the kubeconfig cannot be read
-     * @throws IllegalArgumentException when the kubeconfig or the election's settings are invalid
+     * @param registry the metrics registry
+     * @param metricsText renders the registry for {@code /metrics}
+     * @throws IOException if the kubeconfig cannot be read
+     * @throws IllegalArgumentException if the kubeconfig or the leader election settings are invalid
      */
     public ReplicatedComponent(Settings settings, MeterRegistry registry, Supplier<String> metricsText)
             throws IOException {
@@ -126,7 +126,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.kubeConfig = settings.api().config();
         ClientOptions options = ClientOptions.of(kubeConfig, settings.api().servers(), settings.userAgent());
         this.client = ApiClient.create(options, registry);
-        // Renewals must not wait behind other requests.
+        // A separate client, so that lease renewals never queue behind other requests.
         this.electionClient = ApiClient.create(options.withUserAgent(settings.userAgent() + "/election")
                 .withConnections(1).withRequestTimeoutMillis(ELECTION_CALL_TIMEOUT_MILLIS).withRetriesMax(1),
                 registry);
@@ -148,7 +148,7 @@ public final class ReplicatedComponent implements AutoCloseable {
                 System::nanoTime, InstantSource.system(), () -> ThreadLocalRandom.current().nextLong());
     }
 
-    /** In a pod, the pod's name. */
+    /** Returns the host name, which in a pod is the pod's name. */
     private static String hostName() {
         String name = System.getenv("HOSTNAME");
         if (name != null && !name.isBlank()) {
@@ -161,35 +161,35 @@ public final class ReplicatedComponent implements AutoCloseable {
         }
     }
 
-    /** A client for the workers: it writes only while this replica is the leader. */
+    /** Returns the fenced client for the workers, which writes only while this replica is the leader. */
     public ApiClient client() {
         return client.fenced(fence);
     }
 
-    /** The informers, which {@link Workers#sync} starts. */
+    /** Returns the informer factory, which {@link Workers#sync} starts. */
     public InformerFactory informers() {
         return informers;
     }
 
-    /** The certificate authorities of the kubeconfig, as PEM. */
+    /** Returns the kubeconfig's CA certificates in PEM format. */
     public String authorities() {
         return kubeConfig.authorities();
     }
 
-    /** The name of this replica in the Lease and in events; unique to this start of the process. */
+    /** Returns this replica's identity in the Lease and in events, which is unique to this run of the process. */
     public String identity() {
         return identity;
     }
 
-    /** Whether this replica holds the Lease; available before {@link #start}. */
+    /** Returns this replica's leadership state. Available before {@link #start}. */
     public Leadership leadership() {
         return leadership;
     }
 
     /**
-     * Starts the secure port and the informers, and the election once the caches are filled. Returns at once.
+     * Starts the secure port and the informers, and leader election once the caches have synced. Returns immediately.
      *
-     * @throws IOException when the secure port cannot be served
+     * @throws IOException if the secure port cannot be served
      */
     public void start(Workers newWorkers) throws IOException {
         workers = newWorkers;
@@ -205,7 +205,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         });
     }
 
-    /** Gives up leadership for good, and makes this replica not live, so that it is restarted. Any thread. */
+    /** Gives up leadership permanently and fails the liveness check, so that this replica is restarted. Thread-safe. */
     public void fail(String problem, @Nullable Throwable cause) {
         ElectionLoop running;
         synchronized (this) {
@@ -221,7 +221,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         }
     }
 
-    /** Whether it has had no failure that only a restart mends. */
+    /** Whether no unrecoverable failure has occurred. */
     public boolean isLive() { return failure == null; }
 
     private synchronized void elect(Workers ready) {
@@ -242,7 +242,10 @@ public final class ReplicatedComponent implements AutoCloseable {
         }
     }
 
-    /** The last writes of the leader before may still be on their way: without them, workers would create objects twice. */
+    /**
+     * Waits until the caches have observed the previous leader's last writes. Otherwise the workers would create
+     * objects twice.
+     */
     private void catchUp(Map<String, Long> written) {
         try {
             informers.seen(written).orTimeout(CATCH_UP_LIMIT_MILLIS, TimeUnit.MILLISECONDS).join();
@@ -266,10 +269,12 @@ public final class ReplicatedComponent implements AutoCloseable {
         return elector == null || elector.mayWrite();
     }
 
-    /** Whether the caches are filled, so that this replica could lead. */
+    /** Whether the caches have synced, so that this replica can lead. */
     public boolean isSynced() { return synced; }
 
-    /** Why this replica is not ready; empty if its caches are filled and it leads or sees a live leader. */
+    /**
+     * Returns why this replica is not ready; empty if its caches have synced and it leads or observes a live leader.
+     */
     public Optional<String> problem() {
         return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of("caches are not synced"));
     }
@@ -281,12 +286,12 @@ public final class ReplicatedComponent implements AutoCloseable {
     /** Whether this replica is the leader. */
     public boolean isLeading() { return leading && mayWrite(); }
 
-    /** The identity of the leader; empty while it is unknown, and without an election. */
+    /** Returns the leader's identity; empty if it is unknown or leader election is disabled. */
     public String leader() {
         return elector == null ? "" : elector.leader();
     }
 
-    /** Stops the workers, releases the lease and ends the informers. The client stays open until {@link #close}. */
+    /** Stops the workers, releases the lease and stops the informers. The client stays open until {@link #close}. */
     public void stop() {
         ElectionLoop running;
         synchronized (this) {
@@ -315,7 +320,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         electionInformers.close();
     }
 
-    /** Ends everything; can be called again. */
+    /** Stops the component and closes its clients. Idempotent. */
     @Override
     public void close() {
         stop();
@@ -324,7 +329,9 @@ public final class ReplicatedComponent implements AutoCloseable {
         electionClient.close();
     }
 
-    /** Workers start on a thread of their own: with many objects that may take longer than the lease lasts. */
+    /**
+     * Starts the workers on a separate thread, since with many objects that may take longer than the lease duration.
+     */
     private final class Callbacks implements LeaderCallbacks {
         private CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
 

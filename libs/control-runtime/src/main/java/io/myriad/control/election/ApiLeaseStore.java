@@ -22,7 +22,8 @@ import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
 
 /**
- * A Lease object in the API. What others have written into it beside our fields is kept. Needs get, create and update.
+ * A lock backed by a Lease object. Fields written by other clients are preserved. Requires the verbs get, create and
+ * update.
  */
 public final class ApiLeaseStore implements LeaseStore {
     private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
@@ -36,7 +37,7 @@ public final class ApiLeaseStore implements LeaseStore {
     private @Nullable ObjectNode last;
 
     /**
-     * @param client one with a short timeout, of its own, so that leadership does not wait behind other requests
+     * @param client a dedicated client with a short timeout, so that renewals never queue behind other requests
      * @param namespace the Lease's namespace
      * @param name the Lease's name
      */
@@ -87,7 +88,7 @@ public final class ApiLeaseStore implements LeaseStore {
         return read(lease);
     }
 
-    /** What a Lease object says. */
+    /** Reads the leader election record from a Lease. */
     static LeaseRecord read(ObjectNode lease) {
         JsonNode spec = lease.path("spec");
         return new LeaseRecord(spec.path("holderIdentity").asString(""), spec.path("leaseDurationSeconds").asInt(0),
@@ -123,7 +124,7 @@ public final class ApiLeaseStore implements LeaseStore {
             JsonMapper.shared().readTree(lease.path("metadata").path("annotations").path(WRITTEN).asString("{}"))
                     .forEachEntry((resource, version) -> versions.put(resource, version.asLong(0)));
         } catch (JacksonException e) {
-            return Map.of(); // edited by hand
+            return Map.of(); // malformed, probably edited by hand
         }
         return versions;
     }
@@ -132,7 +133,7 @@ public final class ApiLeaseStore implements LeaseStore {
         try {
             return node.isString() ? Instant.parse(node.asString()) : null;
         } catch (DateTimeException e) {
-            return null; // for people only
+            return null; // the timestamp is only informational
         }
     }
 }

@@ -16,8 +16,8 @@ import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 
 /**
- * Runs a {@link LeaderElector} on a thread of its own and watches the Lease, so that a released lease is acquired at
- * once.
+ * Runs a {@link LeaderElector} on a dedicated thread and watches the Lease, so that a released lease is acquired
+ * immediately.
  */
 public final class ElectionLoop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ElectionLoop.class);
@@ -34,21 +34,24 @@ public final class ElectionLoop implements AutoCloseable {
         this.nanoTime = nanoTime;
     }
 
-    /** Starts electing; a platform thread, so that a starved virtual thread scheduler does not cost the lease. */
+    /**
+     * Starts the election on a platform thread, so that a starved virtual thread scheduler cannot cause the loss of the
+     * lease.
+     */
     public static ElectionLoop start(String name, LeaderElector elector, LongSupplier nanoTime) {
         ElectionLoop loop = new ElectionLoop(elector, nanoTime);
         Thread.ofPlatform().daemon().name("election-" + name).start(loop::run);
         return loop;
     }
 
-    /** The specification of an informer for one Lease, to be given to {@link #watch}. */
+    /** Returns the spec of the informer for one Lease, as used by {@link #watch}. */
     public static InformerSpec<LeaseRecord> lease(String namespace, String name) {
         return InformerSpec.<LeaseRecord>of(io.myriad.control.client.Resources.LEASES,
                 object -> ApiLeaseStore.read(object.tree())).in(namespace)
                 .select(Selection.fields("metadata.name=" + name));
     }
 
-    /** Watches the Lease by means of this factory, whose client should be the election's own. */
+    /** Watches the Lease with the given factory, which should use the election's dedicated client. */
     public ElectionLoop watch(InformerFactory informers, String namespace, String name) {
         Informer<LeaseRecord> leases = informers.informer(lease(namespace, name));
         leases.addHandler(new InformerHandler<>() {
@@ -92,7 +95,7 @@ public final class ElectionLoop implements AutoCloseable {
                 }
                 lock.lock();
                 try {
-                    // The step that stops asks for no other: without a server, no watch would ever end the wait.
+                    // Do not wait once stopped: without a server, no watch event would ever end the wait.
                     if (!changed && waitNanos > 0 && elector.state() != LeaderElector.State.STOPPED) {
                         change.awaitNanos(waitNanos);
                     }
@@ -118,19 +121,19 @@ public final class ElectionLoop implements AutoCloseable {
         }
     }
 
-    /** Completes when the loop has ended: after {@link #resign}, or after an unexpected failure. */
+    /** Returns a future that completes when the loop has ended, after {@link #resign} or an unexpected failure. */
     public CompletableFuture<Void> ended() {
         return ended.copy();
     }
 
-    /** Asks to hand leadership over; completes when the lease is released, or was not ours. */
+    /** Requests a handover of leadership. The future completes once the lease is released, or if it was not held. */
     public CompletableFuture<Void> resign() {
         elector.resign();
         wake();
         return ended;
     }
 
-    /** The same, and waits for it. */
+    /** Resigns and waits for the loop to end. */
     @Override
     public void close() {
         resign().join();

@@ -1,13 +1,14 @@
 package io.myriad.control.election;
 
 /**
- * The times of an election; upstream's flags {@code --leader-elect-*}.
+ * The timing of leader election, from upstream's {@code --leader-elect-*} flags.
  *
- * @param identity who we are: unique to this process and this start of it
- * @param leaseDurationMillis how long others wait after the last renewal they saw before they take over; whole seconds
- * @param renewDeadlineMillis how long after our last renewal we stop acting as leader
- * @param retryPeriodMillis between renewals, and between looks at somebody else's lease
- * @param callTimeoutMillis how long one call may take
+ * @param identity this candidate's identity, unique to this run of the process
+ * @param leaseDurationMillis how long candidates wait after the last observed renewal before they take over; in whole
+ *         seconds
+ * @param renewDeadlineMillis how long after its last renewal the leader stops acting as leader
+ * @param retryPeriodMillis the interval between renewals, and between attempts to acquire the lease
+ * @param callTimeoutMillis the timeout of one API request
  */
 public record ElectionOptions(String identity, long leaseDurationMillis, long renewDeadlineMillis,
         long retryPeriodMillis, long callTimeoutMillis) {
@@ -23,7 +24,7 @@ public record ElectionOptions(String identity, long leaseDurationMillis, long re
         }
     }
 
-    /** Upstream's times: lease 15 s, renew within 10 s, retry each 2 s. */
+    /** Returns upstream's defaults: lease duration 15 s, renew deadline 10 s, retry period 2 s. */
     public static ElectionOptions of(String identity) {
         return new ElectionOptions(identity, 15_000, 10_000, 2_000, 2_500);
     }

@@ -3,31 +3,30 @@ package io.myriad.control.election;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * What to do when this replica becomes the leader or stops being it. Called on the elector's thread, so it must return
- * quickly.
- */
+/** Callbacks for acquiring and losing leadership. They are called on the elector's thread and must return quickly. */
 public interface LeaderCallbacks {
     /**
-     * We lead: start the workers.
+     * Starts the workers after this replica has acquired the lease.
      *
-     * @param term grows with each change of leader
-     * @param written the newest resourceVersion that the leader before wrote, by resource, if it handed over to us
+     * @param term the number of leader transitions
+     * @param written the highest resource version that the previous leader wrote, by resource, if it released the lease
      */
     void startLeading(int term, Map<String, Long> written);
 
     /**
-     * We shall not lead any longer: stop the workers. The lease is kept renewed until the future completes, and released
-     * only then, unless it is lost already. A future that fails says that a write may still be carried out: then the lease
-     * is left to expire.
+     * Stops the workers. Unless the lease is already lost, it is renewed until the future completes and released only
+     * then. If the future fails, a write may still be executed, so the lease is left to expire.
      */
     CompletableFuture<Void> stopLeading();
 
-    /** What {@link #startLeading} of the next leader gets; asked when the workers are gone. */
+    /**
+     * Returns the resource versions to pass to the next leader's {@link #startLeading}. Called after the workers have
+     * stopped.
+     */
     default Map<String, Long> written() {
         return Map.of();
     }
 
-    /** Somebody leads, perhaps we. */
+    /** Called when a new leader is observed, which may be this replica. */
     default void leaderChanged(String identity) {}
 }

@@ -29,43 +29,46 @@ import io.myriad.control.client.TransportException;
  *      +---workers gone--- FENCED <----------------+
  * </pre>
  *
- * <p><b>Time.</b> Only the monotonic clock of this process counts; the times in the Lease are informational. A
- * candidate measures the lease duration from when it <em>observed</em> the last renewal, the leader measures the renew
- * deadline from when it <em>sent</em> it. As the renew deadline is shorter, there are never two leaders, provided that
- * clocks run at about the same speed.
+ * <p><b>Time.</b> Only this process's monotonic clock is used; the timestamps in the Lease are informational. A
+ * candidate measures the lease duration from when it <em>observed</em> the last renewal, and the leader measures the
+ * renew deadline from when it <em>sent</em> it. As the renew deadline is shorter, there are never two leaders, provided
+ * that clocks run at about the same speed.
  *
  * <p><b>Fencing.</b> {@link #mayWrite} is checked before each write and is false after the renew deadline, even if the
  * process was suspended and no step has run since. Workers are stopped before the lease is released.
  *
- * <p><b>Restored data.</b> The answer to a request is the truth even if its resourceVersion is lower than one seen
- * before, as it is after the store was restored from a snapshot. Only watch events, which may be late, are ordered by
- * their versions.
+ * <p><b>Restored data.</b> The response to a request is authoritative even if its resourceVersion is lower than one
+ * seen before, as happens after the store is restored from a snapshot. Only watch events, which may be stale, are
+ * ordered by their versions.
  *
- * <p><b>Driving.</b> {@link #step} does what is due and returns when to call it again. {@link #observe} and {@link
- * #resign} may be called by other threads. In production, {@link ElectionLoop} calls them.
+ * <p><b>Threading.</b> {@link #step} performs the work that is due and returns when to call it again. {@link #observe}
+ * and {@link #resign} may be called by other threads. In production, {@link ElectionLoop} calls them.
  */
 public final class LeaderElector {
     private static final Logger log = LoggerFactory.getLogger(LeaderElector.class);
 
-    /** Where the machine is. */
+    /** The state of the elector. */
     public enum State {
-        /** Somebody else leads, or nobody: waiting for the lease to become free. */
+        /** Not the leader: waiting for the lease to become free. */
         STANDBY,
-        /** We hold the lease and renew it. */
+        /** Holding and renewing the lease. */
         LEADING,
-        /** We hold and renew the lease until our workers are gone, then release it. */
+        /** Renewing the lease until the workers have stopped, then releasing it. */
         HANDING_OVER,
-        /** We lost the lease or could not renew it: nothing is written, workers are stopping. */
+        /** The lease was lost or could not be renewed: writes are blocked and the workers are stopping. */
         FENCED,
-        /** The end. */
+        /** The final state. */
         STOPPED
     }
 
-    /** Contenders look at the lease after one to 2.2 retry periods, as client-go's do. */
+    /** Candidates retry after 1 to 2.2 retry periods, as in client-go. */
     private static final double JITTER = 1.2;
-    /** Tries to release a lease that somebody edits at the same time. */
+    /** Maximum number of attempts to release a lease that is being modified concurrently. */
     private static final int RELEASE_ATTEMPTS_MAX = 3;
-    /** Retry periods without a live leader after which that is a {@link #problem}: time for two attempts. */
+    /**
+     * The number of retry periods without a live leader after which a {@link #problem} is reported; enough for two
+     * attempts.
+     */
     private static final int LEADERLESS_PERIODS_MAX = 3;
 
     private final ElectionOptions options;
@@ -79,18 +82,21 @@ public final class LeaderElector {
     private volatile boolean resigning;
     private volatile @Nullable LeaseRecord watched;
     private volatile long renewedNanos;
-    /** Until when the last known holder of the lease counts as alive. */
+    /** The time until which the last known lease holder counts as alive. */
     private volatile long heldUntilNanos;
     private volatile boolean started;
     private volatile String lastFailure = "no answer from the API server";
 
     private volatile @Nullable LeaseRecord observed;
     private long observedNanos;
-    /** The lease is not free before this: the store was restored while another replica may have been leading. */
+    /**
+     * The lease must not be acquired before this time, because the store was restored while another replica may have
+     * been leading.
+     */
     private long blockedUntilNanos;
     private boolean problemLogged;
     private long nextTryNanos;
-    /** The record that was free when we last tried to take the lease. */
+    /** The free lease record for which acquisition was last attempted. */
     private @Nullable LeaseRecord tried;
     private CompletableFuture<Void> workersGone = CompletableFuture.completedFuture(null);
 
@@ -110,22 +116,20 @@ public final class LeaderElector {
         return state;
     }
 
-    /** The holder last seen, or empty. */
+    /** Returns the last observed holder, or empty. */
     public String leader() {
         LeaseRecord record = observed;
         return record == null ? "" : record.holder();
     }
 
-    /**
-     * Whether this process is leader beyond doubt: to be asked before each write that only a leader may do. Any thread.
-     */
+    /** Whether this process is certainly the leader. Must be checked before each leader-only write. Thread-safe. */
     public boolean mayWrite() {
         State now = state;
         return (now == State.LEADING || now == State.HANDING_OVER)
                 && nanoTime.getAsLong() - renewedNanos < nanos(options.renewDeadlineMillis());
     }
 
-    /** Why this replica neither leads nor sees a live leader; empty if it does one of them. Any thread. */
+    /** Returns why this replica neither leads nor observes a live leader; otherwise empty. Thread-safe. */
     public Optional<String> problem() {
         long leaderlessNanos = nanoTime.getAsLong() - heldUntilNanos;
         if (!started || leaderlessNanos <= LEADERLESS_PERIODS_MAX * nanos(options.retryPeriodMillis())) {
@@ -135,21 +139,21 @@ public final class LeaderElector {
                 + (state == State.FENCED ? "the workers of the last term have not stopped" : lastFailure));
     }
 
-    /** Tells what a watch on the Lease saw. Any thread; a step should follow. */
+    /** Records a watch event of the Lease. Thread-safe; call {@link #step} afterwards. */
     public void observe(LeaseRecord record) {
         watched = record;
     }
 
-    /** Asks to give leadership up and stop. Any thread; a step should follow. */
+    /** Requests giving up leadership and stopping. Thread-safe; call {@link #step} afterwards. */
     public void resign() {
         resigning = true;
     }
 
     /**
-     * Does what is due.
+     * Performs the work that is due.
      *
-     * @param nowNanos the time, of the clock given
-     * @return nanoseconds until it wants to be called again, at most
+     * @param nowNanos the current time on the elector's monotonic clock
+     * @return the maximum number of nanoseconds until the next call
      */
     public long step(long nowNanos) {
         if (!started) {
@@ -173,7 +177,7 @@ public final class LeaderElector {
         return waitNanos;
     }
 
-    // ---- states ---------------------------------------------------------------------------------------------
+    // ---- states
 
     private long standby(long nowNanos) {
         if (resigning) {
@@ -186,7 +190,7 @@ public final class LeaderElector {
             saw(hint);
         }
         boolean free = observed != null && free(observed, nowNanos);
-        // A lease that has become free is tried for at once, but only once: without a server that would be a busy loop.
+        // Try a newly freed lease immediately, but only once: with the server down, that would be a busy loop.
         boolean news = free && observed != tried;
         if (!news && nowNanos - nextTryNanos < 0) {
             return untilNextLook(nowNanos);
@@ -212,7 +216,7 @@ public final class LeaderElector {
         return Math.max(wait, TimeUnit.MILLISECONDS.toNanos(10));
     }
 
-    /** Takes the lease if it is free. {@code known}: what was observed is fresh, so that no look is needed first. */
+    /** Acquires the lease if it is free. If {@code known}, the observed record is fresh and is not read again. */
     private void acquire(long nowNanos, boolean known) {
         if (!known) {
             LeaseRecord current = store.get(options.callTimeoutMillis());
@@ -224,7 +228,7 @@ public final class LeaderElector {
         }
         LeaseRecord current = observed;
         if (current != null && free(current, nanoTime.getAsLong())) {
-            // The time to count from is taken again: looking may have been slow.
+            // Take a new timestamp for the renew deadline, since the read may have been slow.
             long beforeNanos = nanoTime.getAsLong();
             LeaseRecord wanted = record(current.transitions() + 1, current.resourceVersion());
             lead(beforeNanos, store.update(wanted, options.callTimeoutMillis()), current.written());
@@ -236,7 +240,7 @@ public final class LeaderElector {
         renewedNanos = sentNanos;
         if (nanoTime.getAsLong() - sentNanos >= nanos(options.renewDeadlineMillis())) {
             lastFailure = "the API server answered after the renew deadline";
-            return; // the lease expires or is taken again
+            return; // the lease will expire or be acquired again
         }
         nextTryNanos = sentNanos + nanos(options.retryPeriodMillis());
         state = State.LEADING;
@@ -258,7 +262,7 @@ public final class LeaderElector {
         if (!workersGone.isDone()) {
             return renewWhenDue(nowNanos);
         }
-        // Before the release: from the moment the server has it somebody else may write.
+        // Stop before releasing: once the server has the release, another replica may write.
         state = State.STOPPED;
         if (workersGone.isCompletedExceptionally()) {
             log.warn("A write may still be in flight, leaving the lease to expire");
@@ -282,12 +286,12 @@ public final class LeaderElector {
         return 0;
     }
 
-    /** Completes when the workers that are to stop are gone; a step should follow. */
+    /** Returns a future that completes when the stopping workers have finished. Call {@link #step} afterwards. */
     CompletableFuture<Void> workersGone() {
         return workersGone;
     }
 
-    // ---- renewal and release --------------------------------------------------------------------------------
+    // ---- renewal and release
 
     private long renewWhenDue(long nowNanos) {
         long deadlineNanos = renewedNanos + nanos(options.renewDeadlineMillis());
@@ -314,7 +318,7 @@ public final class LeaderElector {
         return Math.max(0, Math.min(nextTryNanos, deadlineNanos) - after);
     }
 
-    /** Renews the lease. False when it is lost; throws when that is not known. */
+    /** Renews the lease. Returns false if it is lost, and throws if the outcome is unknown. */
     private boolean renew(long nowNanos, long deadlineNanos) {
         LeaseRecord mine = observed;
         if (mine == null) {
@@ -330,7 +334,7 @@ public final class LeaderElector {
                 throw e;
             }
         }
-        // Changed under us: by an attempt of ours whose answer was lost, by somebody's edit, or by another leader.
+        // The Lease changed concurrently: by our own attempt whose response was lost, by an edit, or by another leader.
         LeaseRecord current = store.get(callMillis(nanoTime.getAsLong(), deadlineNanos));
         long beforeNanos = nanoTime.getAsLong();
         if (current == null) {
@@ -387,7 +391,7 @@ public final class LeaderElector {
         }
     }
 
-    // ---- observation ----------------------------------------------------------------------------------------
+    // ---- observation
 
     private void saw(LeaseRecord record) {
         LeaseRecord before = observed;
@@ -432,7 +436,7 @@ public final class LeaderElector {
                 mine.resourceVersion());
     }
 
-    /** A call never outlives the time for which we may lead, so that fencing is not late. */
+    /** Caps a request's timeout at the renew deadline, so that fencing is never late. */
     private long callMillis(long nowNanos, long deadlineNanos) {
         return Math.max(1, Math.min(options.callTimeoutMillis(),
                 TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nowNanos)));

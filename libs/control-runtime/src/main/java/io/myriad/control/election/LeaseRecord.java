@@ -6,21 +6,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Lease says about leadership.
+ * The leader election record in a Lease.
  *
- * @param holder the leader's identity, or empty when the lease was released
- * @param durationSeconds how long after it was last seen to change the lease holds
- * @param acquireTime when the holder became leader, by its wall clock; for people only
- * @param renewTime when it renewed, by its wall clock; for people, and to make each renewal a change
- * @param transitions how often leadership has changed; the number of the holder's term
- * @param written in a lease that was released, the newest resourceVersion that its last holder wrote, by resource
- * @param resourceVersion the version of the Lease object; empty for one that is not stored yet
+ * @param holder the leader's identity, or empty if the lease was released
+ * @param durationSeconds how long the lease is valid after its last observed change
+ * @param acquireTime when the holder became leader, by its wall clock; informational
+ * @param renewTime when it last renewed, by its wall clock; informational, and makes each renewal a change
+ * @param transitions the number of leader transitions, which is the holder's term
+ * @param written in a released lease, the highest resource version that its last holder wrote, by resource
+ * @param resourceVersion the Lease's resource version; empty if it is not stored yet
  */
 public record LeaseRecord(String holder, int durationSeconds, @Nullable Instant acquireTime,
         @Nullable Instant renewTime, int transitions, Map<String, Long> written, String resourceVersion) {
     /**
-     * Whether this was stored after {@code other}. A watch may bring what is known already, or older; versions of one API
-     * are numbers that grow.
+     * Whether this record was stored after {@code other}. A watch may deliver known or older records, and resource
+     * versions are increasing numbers.
      */
     boolean newerThan(@Nullable LeaseRecord other) {
         if (other == null) {

@@ -3,18 +3,18 @@ package io.myriad.control.events;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to an object.
+ * An event to record about an object.
  *
- * @param about the object
- * @param related another object involved, or null
+ * @param about the involved object
+ * @param related a secondary object, or null
  * @param warning whether its type is Warning rather than Normal
- * @param reason why, in CamelCase, for programs
- * @param action what was tried, in CamelCase; only the newer events API shows it
- * @param message the sentence for people
+ * @param reason the machine-readable reason, in CamelCase
+ * @param action the attempted action, in CamelCase; only {@code events.k8s.io} has it
+ * @param message the human-readable description
  */
 public record Event(ObjectReference about, @Nullable ObjectReference related, boolean warning, String reason,
         String action, String message) {
-    /** What hardly ever needs to be longer; the API's limit of a note. */
+    /** The API's limit on the length of an event's note. */
     static final int MESSAGE_CHARS_MAX = 1024;
 
     public Event {

@@ -9,44 +9,44 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of an event, so that a failure in a loop does not drown the API: the same event again raises a
- * count; many events that differ only in their message become one; a source that never stops is cut off. Rules and
- * numbers are those of client-go's event correlator.
+ * Correlates events, so that a repeating failure does not flood the API server: an identical event increments a count,
+ * many events that differ only in their message are aggregated, and a spam filter drops events from a source that
+ * exceeds its rate. Rules and limits match client-go's EventCorrelator.
  *
- * <p>Not thread-safe; remembers a bounded number of events and forgets the least recently seen.
+ * <p>Not thread-safe. Its state is held in bounded LRU caches.
  */
 final class EventCorrelator {
-    /** Events, groups and sources remembered, each. */
+    /** Maximum number of entries in each of the caches of events, groups and sources. */
     static final int ENTRIES_MAX = 4096;
-    /** Different messages of one kind within the interval from which on they are combined. */
+    /** The number of distinct messages within the interval from which similar events are aggregated. */
     static final int SIMILAR_MAX = 10;
     static final int SIMILAR_SECONDS = 600;
-    /** Events about one object that may come at once, and seconds until one more may. */
+    /** The spam filter's token bucket for each object: its burst size, and the seconds per new token. */
     static final int BURST = 25;
     static final int REFILL_SECONDS = 300;
 
     private static final String COMBINED = "(combined from similar events): ";
 
-    /** What to do with an event. */
+    /** The action to take for an event. */
     sealed interface Decision {}
 
-    /** Write a new one. */
+    /** Create a new Event. */
     record Create(Observation observation) implements Decision {}
 
-    /** Raise the count of one that was written. */
+    /** Increment the count of an existing Event. */
     record Count(Observation observation) implements Decision {}
 
-    /** Nothing: its source is too loud. */
+    /** Drop the event, because its source has exceeded the rate limit. */
     record Drop() implements Decision {}
 
     /**
-     * An event as it is or shall be in the API.
+     * An Event as it is or will be stored.
      *
-     * @param name the object's name
-     * @param event what happened; the message may say that it stands for several
-     * @param first when it was first seen
-     * @param last when it was last seen
-     * @param count how often
+     * @param name the Event's name
+     * @param event the event, whose message may indicate an aggregate
+     * @param first when it first occurred
+     * @param last when it last occurred
+     * @param count the number of occurrences
      */
     record Observation(String name, Event event, Instant first, Instant last, int count) {}
 
@@ -62,12 +62,12 @@ final class EventCorrelator {
     private final Map<Group, Similar> similar = bounded();
     private final Map<ObjectReference, Bucket> buckets = bounded();
 
-    /** Takes an event at a time. */
+    /** Correlates an event that occurred at the given time. */
     Decision observe(Event event, Instant now) {
         ObjectReference about = anyVersion(event.about());
         Group group = new Group(about, event.type(), event.reason(), event.action());
         Event shown = combine(group, event, now);
-        // The combined event has a key of its own, whatever its latest message.
+        // An aggregate has its own key, regardless of its latest message.
         Same key = new Same(group, shown == event ? event.message() : COMBINED);
         Observation before = seen.get(key);
         Observation observation = before == null
@@ -80,7 +80,7 @@ final class EventCorrelator {
         return before == null ? new Create(observation) : new Count(observation);
     }
 
-    /** The event to write anew when the API has forgotten the one whose count was to be raised. */
+    /** Returns a new Event to replace one that expired before its count could be incremented. */
     Observation restart(Observation forgotten) {
         Event event = forgotten.event;
         Group group = new Group(anyVersion(event.about()), event.type(), event.reason(), event.action());
@@ -118,7 +118,7 @@ final class EventCorrelator {
         return admitted;
     }
 
-    /** As client-go names events: the object's name and the time in hexadecimal nanoseconds. */
+    /** Names an Event as client-go does: the object's name and the time in hexadecimal nanoseconds. */
     private static String name(ObjectReference about, Instant now) {
         return about.name() + "." + Long.toHexString(now.getEpochSecond() * 1_000_000_000L + now.getNano());
     }

@@ -27,26 +27,27 @@ import io.myriad.control.client.TransportException;
 import io.myriad.metrics.LogMarkers;
 
 /**
- * Sends Events in the background: {@link #record} only adds them to a bounded queue. When the queue is full, events
- * are dropped and counted.
+ * Sends Events in the background: {@link #record} only adds them to a bounded queue. When the queue is full, events are
+ * dropped and counted.
  *
- * <p>Few are under way at a time. On a busy server each of them takes long, so that events follow when there is time for them.
+ * <p>Only a few requests are in flight at a time. On a busy server each takes longer, so events yield to other
+ * requests.
  */
 public final class EventRecorder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventRecorder.class);
 
-    /** Events that wait to be sent. */
+    /** Maximum number of queued events. */
     static final int QUEUE_MAX = 20_000;
-    /** New events being written at a time. */
+    /** Maximum number of in-flight Event creations. */
     static final int CALLS_MAX = 2;
     private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
             .withZone(ZoneOffset.UTC);
 
-    /** Which of the two events APIs is written. They show the same objects. */
+    /** The events API to write to. Both serve the same objects. */
     public enum Api {
-        /** core/v1, as upstream's controllers. */
+        /** {@code core/v1}, which upstream's controllers use. */
         CORE,
-        /** events.k8s.io/v1, as upstream's scheduler. */
+        /** {@code events.k8s.io/v1}, which upstream's scheduler uses. */
         EVENTS
     }
 
@@ -65,8 +66,8 @@ public final class EventRecorder implements AutoCloseable {
     private final Thread sender;
 
     /**
-     * @param component who reports, such as {@code deployment-controller}
-     * @param instance which one of it, such as the host's name; upstream's controllers leave it empty
+     * @param component the reporting component, such as {@code deployment-controller}
+     * @param instance the reporting instance, such as the host name; upstream's controllers leave it empty
      */
     public EventRecorder(ApiClient client, Api api, String component, String instance, InstantSource clock,
             MeterRegistry registry) {
@@ -80,7 +81,7 @@ public final class EventRecorder implements AutoCloseable {
         this.sender = Thread.ofVirtual().name("events-" + component).start(this::run);
     }
 
-    /** Records an event; never waits, never fails. */
+    /** Records an event. Never blocks or throws. */
     public void record(Event event) {
         if (!queue.offer(new Recorded(event, clock.instant()))) {
             dropped.increment();
@@ -98,7 +99,7 @@ public final class EventRecorder implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closed
+            Thread.currentThread().interrupt(); // the recorder was closed
         }
     }
 
@@ -157,7 +158,7 @@ public final class EventRecorder implements AutoCloseable {
             case EVENTS -> patch.putObject("series").put("count", observation.count())
                     .put("lastObservedTime", MICRO_TIME.format(observation.last()));
         }
-        // Its creation may be under way.
+        // Wait for all in-flight creations, which may include this Event's.
         calls.acquire(CALLS_MAX);
         try {
             client.patch(path(observation), PatchType.STRATEGIC, patch);
@@ -170,7 +171,7 @@ public final class EventRecorder implements AutoCloseable {
         } finally {
             calls.release(CALLS_MAX);
         }
-        // The API forgets events after an hour.
+        // The Event has expired, by default after an hour.
         create(correlator.restart(observation));
     }
 
@@ -211,7 +212,7 @@ public final class EventRecorder implements AutoCloseable {
                 .in(namespace(observation.event())).named(observation.name());
     }
 
-    /** Events about objects without a namespace live in this one. */
+    /** Returns an event's namespace, which is {@code default} for cluster-scoped objects. */
     private static String namespace(Event event) {
         String namespace = event.about().namespace();
         return namespace.isEmpty() ? "default" : namespace;

@@ -5,25 +5,24 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Names an object precisely, for events.
+ * A reference to the object that an event is about.
  *
  * @param apiVersion such as {@code apps/v1}
  * @param kind such as {@code Deployment}
  * @param namespace the namespace, or empty
- * @param name the name
- * @param uid the uid, or empty
- * @param resourceVersion the version, or empty
- * @param fieldPath the part meant, such as {@code spec.containers{web}}, or empty
+ * @param uid the UID, or empty
+ * @param resourceVersion the resource version, or empty
+ * @param fieldPath a part of the object, such as {@code spec.containers{web}}, or empty
  */
 public record ObjectReference(String apiVersion, String kind, String namespace, String name, String uid,
         String resourceVersion, String fieldPath) {
-    /** A whole object. */
+    /** Returns a reference to a whole object. */
     public static ObjectReference of(String apiVersion, String kind, String namespace, String name, String uid,
             String resourceVersion) {
         return new ObjectReference(apiVersion, kind, namespace, name, uid, resourceVersion, "");
     }
 
-    /** The object that a tree is. */
+    /** Returns a reference to an object from its metadata. */
     public static ObjectReference of(String apiVersion, String kind, ObjectNode object) {
         JsonNode metadata = object.path("metadata");
         return of(apiVersion, kind, metadata.path("namespace").asString(""), metadata.path("name").asString(""),

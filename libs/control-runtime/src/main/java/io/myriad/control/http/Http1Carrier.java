@@ -18,7 +18,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import org.jspecify.annotations.Nullable;
 
-/** Carries one exchange at a time over an HTTP/1.1 connection. Runs on the event loop. */
+/** An HTTP/1.1 connection, which handles one exchange at a time. Confined to the event loop. */
 final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> implements HttpExchange.Carrier {
     private final String authority;
     private final NetworkConnection owner;
@@ -35,7 +35,7 @@ final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> impleme
     @Override
     public void handlerAdded(ChannelHandlerContext newContext) {
         context = newContext;
-        if (newContext.channel().isActive()) { // after a TLS handshake
+        if (newContext.channel().isActive()) { // the channel is already active after a TLS handshake
             owner.connected(this);
         }
     }
@@ -45,7 +45,7 @@ final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> impleme
         owner.connected(this);
     }
 
-    /** Sends a request. False if the connection has been closed since the one before. */
+    /** Sends a request. Returns false if the connection has been closed since the previous one. */
     boolean send(HttpExchange next) {
         ChannelHandlerContext active = context;
         if (active == null || !active.channel().isActive()) {
@@ -79,7 +79,7 @@ final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> impleme
     protected void channelRead0(ChannelHandlerContext read, HttpObject message) {
         HttpExchange receiving = exchange;
         if (receiving == null) {
-            read.close(); // nothing was asked
+            read.close(); // an unsolicited response
             return;
         }
         if (message.decoderResult().isFailure()) {

@@ -33,15 +33,18 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries exchanges as streams of an HTTP/2 connection. Those for which the server has no room wait. All output of one
- * turn of the event loop is flushed once. Runs on the event loop.
+ * An HTTP/2 connection, which runs each exchange as a stream. Exchanges beyond the server's stream limit are queued.
+ * Output is flushed once per event loop iteration. Confined to the event loop.
  */
 final class Http2Carrier extends Http2ConnectionHandler {
-    /** What the server may send on a stream that nobody reads: large lists arrive without pauses. */
+    /** The flow control window of a stream, large enough for big lists to arrive without stalls. */
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int HEADER_BYTES_MAX = 1 << 20;
     private static final long PING = 1;
-    /** They hardly ever repeat, and would push what does out of the table of headers; and a token does not belong there. */
+    /**
+     * Headers excluded from the HPACK table: they rarely repeat and would evict those that do, and tokens are
+     * sensitive.
+     */
     private static final Set<AsciiString> NOT_INDEXED = Set.of(Http2Headers.PseudoHeaderName.PATH.value(),
             HttpHeaderNames.CONTENT_LENGTH, HttpHeaderNames.AUTHORIZATION);
 
@@ -49,7 +52,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
     private final NetworkConnection owner;
     private final Http2Connection.PropertyKey streamKey;
     private final Queue<HttpExchange> waiting = new ArrayDeque<>();
-    /** Exchanges that something has arrived for in this turn. */
+    /** The exchanges that received data in this event loop iteration. */
     private final List<HttpExchange> arrived = new ArrayList<>();
     private final Runnable flush = this::flushNow;
     private ChannelHandlerContext context;
@@ -57,7 +60,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
     private boolean pinged;
     private String problem = "connection closed";
 
-    @SuppressWarnings("NullAway") // the context is there before anything is sent
+    @SuppressWarnings("NullAway") // the context is set before anything is sent
     private Http2Carrier(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
             AsciiString authority, NetworkConnection owner) {
         super(decoder, encoder, settings);
@@ -72,7 +75,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
 
             @Override
             public void onGoAwayReceived(int lastStreamId, long errorCode, ByteBuf debugData) {
-                owner.sentAway(); // first, as requests that fail now are sent again
+                owner.sentAway(); // first, so that the requests that fail next are retried at another server
                 leave();
             }
         });
@@ -83,7 +86,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
         return new Builder(authority, owner).build();
     }
 
-    /** Sets Netty's codec up. */
+    /** Configures Netty's HTTP/2 codec. */
     private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<Http2Carrier, Builder> {
         private final AsciiString authority;
         private final NetworkConnection owner;
@@ -98,7 +101,8 @@ final class Http2Carrier extends Http2ConnectionHandler {
             Http2Connection connection = new DefaultHttp2Connection(false);
             connection.remote().flowController(
                     new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
-            // Only streams have windows: a watch whose events are not taken must not hold up the others.
+            // Refill the connection window automatically, so that a watch with a slow consumer does not block other
+            // streams.
             connection.local().flowController(new DefaultHttp2LocalFlowController(connection,
                     DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
             connection(connection);
@@ -123,7 +127,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
         decoder().flowController().incrementWindowSize(connection().connectionStream(), WINDOW_BYTES);
     }
 
-    // ---- requests -------------------------------------------------------------------------------------------
+    // ---- requests
 
     void send(HttpExchange exchange) {
         if (connection().goAwayReceived() || !context.channel().isActive()) {
@@ -186,9 +190,9 @@ final class Http2Carrier extends Http2ConnectionHandler {
         flush(context);
     }
 
-    // ---- streams --------------------------------------------------------------------------------------------
+    // ---- streams
 
-    /** A stream as its exchange sees it. */
+    /** The HTTP/2 stream of one exchange. */
     private final class Stream implements HttpExchange.Carrier {
         private final int id;
 
@@ -233,7 +237,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
                     : new RefusedRequestException("server is closing the connection"));
         }
         if (!waiting.isEmpty()) {
-            context.executor().execute(this::openWaiting); // the stream still counts
+            context.executor().execute(this::openWaiting); // deferred, since the closing stream still counts toward the limit
         }
     }
 
@@ -244,7 +248,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
         }
     }
 
-    /** No more requests go here; those on the way may finish, as far as the server has seen them. */
+    /** Stops accepting requests. In-flight ones that the server has accepted may finish. */
     private void leave() {
         owner.leave();
         while (!waiting.isEmpty()) {
@@ -262,7 +266,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
     protected void onStreamError(ChannelHandlerContext failed, boolean outbound, Throwable cause,
             Http2Exception.StreamException error) {
         if (connection().goAwayReceived() && error.streamId() > connection().local().lastStreamKnownByPeer()) {
-            return; // The server ignores this stream. A reset would be an error to it, and end the connection for all.
+            return; // The server ignores this stream. It would treat a reset as a connection error, which fails all streams.
         }
         super.onStreamError(failed, outbound, cause, error);
     }
@@ -292,7 +296,10 @@ final class Http2Carrier extends Http2ConnectionHandler {
         super.channelRead(read, data);
     }
 
-    /** A machine that has lost its power closes no connections: a server that is silent for long is pinged, then given up. */
+    /**
+     * Detects dead connections, as after a power loss: an idle server is pinged, and the connection is closed if it
+     * does not respond.
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext idle, Object event) throws Exception {
         if (!(event instanceof IdleStateEvent)) {
@@ -330,7 +337,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
             if (exchange == null) {
                 return;
             }
-            if (status != null && status.charAt(0) != '1') { // neither trailers nor an interim answer
+            if (status != null && status.charAt(0) != '1') { // neither trailers nor a 1xx response
                 exchange.head(Integer.parseInt(status.toString()), name -> {
                     CharSequence value = headers.get(name);
                     return value == null ? null : value.toString();

@@ -1,7 +1,7 @@
 package io.myriad.control.http;
 
-/** A request under way. */
+/** An in-flight request. */
 public interface HttpCall {
-    /** Gives it up: the receiver hears nothing more, except for what is being delivered now. */
+    /** Cancels the request. The receiver gets no further calls, except for one already in progress. */
     void cancel();
 }

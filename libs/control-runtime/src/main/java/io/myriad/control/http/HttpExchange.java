@@ -13,19 +13,19 @@ import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request and its answer. The event loop notes what arrives, and {@link #deliver} starts a thread that brings it to the
- * receiver: one for a whole answer if it arrived at once.
+ * A request and its response. The event loop queues the incoming parts, and {@link #deliver} starts a thread that
+ * passes them to the receiver. A response that arrives at once needs only one thread.
  */
 final class HttpExchange implements HttpCall {
-    /** What may wait for the receiver until the server is no longer told that it may send more. */
+    /** The amount of undelivered data above which flow control credit is withheld from the server. */
     private static final int UNREAD_BYTES_MAX = 128 << 10;
 
-    /** The connection that carries the exchange. All methods are called by the event loop. */
+    /** The stream or connection on which the exchange runs. All methods are called on the event loop. */
     interface Carrier {
-        /** The receiver has caught up: what was held back may be acknowledged. */
+        /** Returns the withheld flow control credit, once the receiver has caught up. */
         void resume();
 
-        /** The caller has given up. */
+        /** Aborts the exchange, because the caller has cancelled it. */
         void cancel();
     }
 
@@ -34,13 +34,13 @@ final class HttpExchange implements HttpCall {
     private final Executor threads;
     private final EventLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
-    // Guarded by the lock.
+    // This and the next four fields are guarded by the lock.
     private final Queue<Runnable> events = new ArrayDeque<>(4);
     private int unreadBytes;
     private boolean delivering;
     private boolean heldBack;
     private boolean cancelled;
-    // Of the event loop.
+    // This and the next field are confined to the event loop.
     private @Nullable Carrier carrier;
     private boolean ended;
 
@@ -51,14 +51,14 @@ final class HttpExchange implements HttpCall {
         this.loop = loop;
     }
 
-    // ---- on the event loop ----------------------------------------------------------------------------------
+    // ---- on the event loop
 
-    /** Sending begins. */
+    /** Assigns the stream or connection on which the request is sent. */
     void begin(Carrier newCarrier) {
         carrier = newCarrier;
     }
 
-    /** Whether it is over; also if the caller has given up. */
+    /** Whether the exchange has completed, failed or been cancelled. */
     boolean ended() {
         return ended;
     }
@@ -67,7 +67,9 @@ final class HttpExchange implements HttpCall {
         note(0, () -> receiver.head(status, fields));
     }
 
-    /** Copies the data. False if the server must not be told yet to send more; {@link Carrier#resume} follows. */
+    /**
+     * Queues a copy of the data. Returns false if flow control credit must be withheld until {@link Carrier#resume}.
+     */
     boolean data(ByteBuf data) {
         int length = data.readableBytes();
         if (length == 0) {
@@ -87,7 +89,7 @@ final class HttpExchange implements HttpCall {
         }
     }
 
-    /** Does nothing if the exchange is over. */
+    /** Fails the exchange, unless it has already ended. */
     void fail(IOException why) {
         if (!ended) {
             ended = true;
@@ -111,7 +113,7 @@ final class HttpExchange implements HttpCall {
         }
     }
 
-    /** Brings what was noted to the receiver. */
+    /** Delivers the queued parts to the receiver on another thread. */
     void deliver() {
         lock.lock();
         try {
@@ -142,7 +144,7 @@ final class HttpExchange implements HttpCall {
         }
     }
 
-    // ---- on other threads -----------------------------------------------------------------------------------
+    // ---- on other threads
 
     private void run() {
         Runnable next = next();

@@ -6,28 +6,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives an answer. Calls come one after the other on threads that may block, with memory effects of each visible to
- * the next. A slow receiver slows down its own stream only.
+ * Receives an HTTP response. Calls are sequential, each happening-before the next, on threads that may block. A slow
+ * receiver delays only its own stream.
  */
 public interface HttpReceiver {
     /**
-     * The answer has begun.
+     * Receives the status and headers.
      *
-     * @param fields gives the value of a header by its name in lower case, or null
+     * @param fields returns a header's value by its lower-case name, or null
      */
     void head(int status, Function<String, @Nullable String> fields);
 
-    /** A piece of the body; the array is the receiver's. */
+    /** Receives a chunk of the body. The receiver owns the array. */
     void piece(byte[] data);
 
-    /** The answer is whole. */
+    /** Called when the response is complete. */
     void end();
 
     /**
-     * The answer will not be whole.
+     * Called if the response cannot be completed.
      *
-     * @param why a {@link java.net.ConnectException} or {@link RefusedRequestException} when the server has not processed
-     *            the request
+     * @param why a {@link java.net.ConnectException} or {@link RefusedRequestException} if the server has not processed
+     *         the request
      */
     void failed(IOException why);
 }

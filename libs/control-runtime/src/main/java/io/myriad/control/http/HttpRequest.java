@@ -3,12 +3,11 @@ package io.myriad.control.http;
 import java.util.List;
 
 /**
- * A request to a server.
+ * An HTTP request.
  *
- * @param method the method
- * @param target path and query
- * @param fields names in lower case and values, in turn; without host and content-length
- * @param body the body, empty for none; not copied, so it must not change until the answer is there
+ * @param target the path and query
+ * @param fields alternating lower-case header names and values, without host and content-length
+ * @param body the body, which may be empty; it is not copied and must not change until the request completes
  */
-@SuppressWarnings("ArrayRecordComponent") // a body is handed over, never compared
+@SuppressWarnings("ArrayRecordComponent") // the body is only passed on, never compared
 public record HttpRequest(String method, String target, List<String> fields, byte[] body) {}

@@ -19,7 +19,7 @@ import io.myriad.certificates.SingleKeyManager;
 
 /** Opens connections to servers. */
 public final class Network {
-    /** The event loops of all clients in this process. Few, so that what is sent at the same time is sent together. */
+    /** The event loops shared by all clients in this process. There are few, so that concurrent writes are batched. */
     private static final class Loops {
         static final EventLoopGroup ALL = new MultiThreadIoEventLoopGroup(
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -34,7 +34,7 @@ public final class Network {
     private @Nullable Tls tls;
 
     /**
-     * @param trust decides about servers' certificates; null for the JDK's authorities
+     * @param trust verifies server certificates; null for the JDK's default CAs
      * @param proxy an {@code http} or {@code socks5} proxy, or null
      * @param threads runs receivers, which may block
      */
@@ -45,12 +45,12 @@ public final class Network {
     }
 
     /**
-     * A connection that is being opened. If that fails, so do its requests.
+     * Starts opening a connection. If that fails, so do its requests.
      *
-     * @param server its scheme decides about TLS
-     * @param identity the client's certificate and key, or null; the same object until they change
-     * @param sentAway called at most once, when the server asks for another connection; must not block
-     * @throws SSLException if certificate or key cannot be used
+     * @param server the server's URL, whose scheme determines whether TLS is used
+     * @param identity the client certificate and key, or null; the same instance until they are rotated
+     * @param sentAway called at most once, on GOAWAY or {@code Connection: close}; must not block
+     * @throws SSLException if the certificate or key is unusable
      */
     public ServerConnection connect(URI server, @Nullable CredentialChain identity, Runnable sentAway)
             throws SSLException {
@@ -58,7 +58,7 @@ public final class Network {
                 Loops.ALL.next(), threads, sentAway);
     }
 
-    /** The context of all connections with this identity. */
+    /** Returns the TLS context that all connections with this identity share. */
     private synchronized SslContext tls(@Nullable CredentialChain identity) throws SSLException {
         Tls known = tls;
         if (known == null || known.identity != identity) {

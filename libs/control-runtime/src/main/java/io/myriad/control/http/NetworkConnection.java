@@ -28,12 +28,12 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection over the network: HTTP/2 where server and TLS agree on it. To other servers, each request at a time has an
- * HTTP/1.1 connection of its own. Fields are the event loop's unless they are volatile.
+ * A network connection to one server. It uses HTTP/2 if ALPN negotiates it, otherwise one HTTP/1.1 connection per
+ * concurrent request. Non-volatile fields are confined to the event loop.
  */
 final class NetworkConnection implements ServerConnection {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-    /** A server that has sent nothing for so long is pinged, and given up after as long again. */
+    /** A server that has been idle for this long is pinged, and disconnected after the same time again. */
     private static final int SILENCE_SECONDS = 10;
 
     private final URI server;
@@ -42,7 +42,7 @@ final class NetworkConnection implements ServerConnection {
     private final EventLoop loop;
     private final Executor threads;
     private final Runnable sentAway;
-    /** Exchanges that wait for a connection. */
+    /** The exchanges that wait for a connection. */
     private final ArrayDeque<HttpExchange> waiting = new ArrayDeque<>();
     private final Queue<Http1Carrier> idle = new ArrayDeque<>();
     private final Set<Channel> channels = new HashSet<>();
@@ -51,18 +51,18 @@ final class NetworkConnection implements ServerConnection {
     private boolean http1;
     private int connecting;
     private boolean closed;
-    /** Why the server could not be reached, if it could not. */
+    /** The error if the server could not be reached, otherwise null. */
     private @Nullable ConnectException unreachable;
     private boolean toldToLeave;
     private volatile int capacity = Integer.MAX_VALUE;
 
     /**
-     * Begins to connect.
+     * Starts connecting.
      *
-     * @param tls null for a server without TLS
-     * @param proxy null to connect directly
+     * @param tls the TLS context, or null for plain HTTP
+     * @param proxy the proxy, or null to connect directly
      * @param threads runs receivers, which may block
-     * @param sentAway called once when the server asks for another connection
+     * @param sentAway called once when the server asks the client to reconnect
      */
     NetworkConnection(URI server, @Nullable SslContext tls, @Nullable URI proxy, EventLoop loop, Executor threads,
             Runnable sentAway) {
@@ -73,7 +73,7 @@ final class NetworkConnection implements ServerConnection {
         this.threads = threads;
         this.sentAway = sentAway;
         this.http1 = tls == null;
-        // Resolving a name blocks.
+        // Name resolution blocks, so it must not run on the event loop.
         threads.execute(() -> {
             InetSocketAddress resolved = proxy == null ? new InetSocketAddress(host(), port()) : Proxies.address(proxy);
             loop.execute(() -> resolved(resolved));
@@ -89,7 +89,7 @@ final class NetworkConnection implements ServerConnection {
         return server.getPort() >= 0 ? server.getPort() : tls == null ? 80 : 443;
     }
 
-    // ---- requests -------------------------------------------------------------------------------------------
+    // ---- requests
 
     @Override
     public HttpCall send(HttpRequest request, HttpReceiver receiver) {
@@ -139,7 +139,7 @@ final class NetworkConnection implements ServerConnection {
         });
     }
 
-    // ---- connecting -----------------------------------------------------------------------------------------
+    // ---- connecting
 
     private void resolved(InetSocketAddress resolved) {
         if (resolved.isUnresolved()) {
@@ -188,7 +188,7 @@ final class NetworkConnection implements ServerConnection {
         }
         SslHandler handler = tls.newHandler(channel.alloc(), host(), port());
         handler.setHandshakeTimeoutMillis(CONNECT_TIMEOUT_MILLIS);
-        // Only this future hears of every failure, also of a handshake that takes too long or whose connection breaks.
+        // Only this future reports every failure, including handshake timeouts and broken connections.
         handler.handshakeFuture().addListener(ended -> {
             if (!ended.isSuccess()) {
                 connecting--;
@@ -223,7 +223,7 @@ final class NetworkConnection implements ServerConnection {
         channel.pipeline().addLast(new HttpClientCodec(), new Http1Carrier(server.getAuthority(), this));
     }
 
-    /** The server cannot be reached. Requests that come later are told the same. */
+    /** Marks the server as unreachable. Later requests fail with the same error. */
     private void failToConnect(Throwable cause) {
         ConnectException why = fail(cause);
         if (!closed) {
@@ -231,10 +231,10 @@ final class NetworkConnection implements ServerConnection {
         }
     }
 
-    /** No connection: nothing was sent. Returns what waiting requests are told. */
+    /** Fails the waiting requests, none of which was sent, and returns the exception. */
     private ConnectException fail(Throwable cause) {
         capacity = 0;
-        Throwable root = cause; // says what happened, such as which name a certificate lacks
+        Throwable root = cause; // the root cause has the useful message, such as a certificate's missing name
         while (root.getCause() != null) {
             root = root.getCause();
         }
@@ -246,9 +246,9 @@ final class NetworkConnection implements ServerConnection {
         return why;
     }
 
-    // ---- told by carriers -----------------------------------------------------------------------------------
+    // ---- callbacks from the protocol handlers
 
-    /** The server has said how many streams it takes at a time. */
+    /** Called once the server has announced its maximum number of concurrent streams. */
     void established(Http2Carrier carrier, int maxStreams) {
         if (capacity != 0) {
             capacity = Math.max(1, maxStreams);
@@ -259,7 +259,10 @@ final class NetworkConnection implements ServerConnection {
         }
     }
 
-    /** The server asks for another connection. It may do so with each answer; only the first time is news. */
+    /**
+     * Called when the server asks the client to reconnect. It may do so with every response; only the first call
+     * counts.
+     */
     void sentAway() {
         if (!toldToLeave) {
             toldToLeave = true;
@@ -267,7 +270,7 @@ final class NetworkConnection implements ServerConnection {
         }
     }
 
-    /** The HTTP/2 connection takes no further requests. */
+    /** Called when the HTTP/2 connection accepts no further requests. */
     void leave() {
         capacity = 0;
         if (!waiting.isEmpty()) {
@@ -275,13 +278,13 @@ final class NetworkConnection implements ServerConnection {
         }
     }
 
-    /** An HTTP/1.1 connection is established. */
+    /** Called when an HTTP/1.1 connection is established. */
     void connected(Http1Carrier carrier) {
         connecting--;
         idle(carrier);
     }
 
-    /** An HTTP/1.1 connection is free. */
+    /** Called when an HTTP/1.1 connection becomes idle. */
     void idle(Http1Carrier carrier) {
         idle.add(carrier);
         sendWaiting();

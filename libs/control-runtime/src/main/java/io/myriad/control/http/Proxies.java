@@ -21,13 +21,13 @@ public final class Proxies {
         return proxy.getHost() != null && (HTTP.equals(proxy.getScheme()) || SOCKS5.equals(proxy.getScheme()));
     }
 
-    /** Resolves the proxy's name; blocks. */
+    /** Resolves the proxy's address. Blocks. */
     static InetSocketAddress address(URI proxy) {
         int defaultPort = proxy.getScheme().equals(SOCKS5) ? SOCKS5_PORT : HTTP_PORT;
         return new InetSocketAddress(proxy.getHost(), proxy.getPort() < 0 ? defaultPort : proxy.getPort());
     }
 
-    /** The first handler of a channel that is tunneled through the proxy at this address. */
+    /** Returns the handler that must come first in a channel that is tunneled through the proxy. */
     static ChannelHandler handler(URI proxy, InetSocketAddress address) {
         boolean socks = proxy.getScheme().equals(SOCKS5);
         if (proxy.getUserInfo() == null) {

@@ -2,7 +2,10 @@ package io.myriad.control.http;
 
 import java.io.IOException;
 
-/** A server that can be reached has not processed the request, because it has no room for it or is about to close. */
+/**
+ * Thrown if a reachable server did not process the request, because it is at its stream limit or is closing the
+ * connection.
+ */
 public final class RefusedRequestException extends IOException {
     private static final long serialVersionUID = 1L;
 

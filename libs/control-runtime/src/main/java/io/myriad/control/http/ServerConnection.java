@@ -1,14 +1,14 @@
 package io.myriad.control.http;
 
-/** A connection to one server: over the network, or without it to a server in this JVM. Thread-safe. */
+/** A connection to one server, either over the network or in-process. Thread-safe. */
 public interface ServerConnection extends AutoCloseable {
-    /** Sends a request as soon as the connection is established. The receiver hears of failures too. */
+    /** Sends a request as soon as the connection is established. Failures are reported to the receiver. */
     HttpCall send(HttpRequest request, HttpReceiver receiver);
 
-    /** How many requests it takes at a time; 0 when it takes no further ones. */
+    /** Returns the maximum number of concurrent requests, or 0 if the connection accepts no new ones. */
     int capacity();
 
-    /** Closes it at once; requests under way fail. */
+    /** Closes the connection immediately. In-flight requests fail. */
     @Override
     void close();
 }

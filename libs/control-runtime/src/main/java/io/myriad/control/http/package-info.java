@@ -1,4 +1,4 @@
-/** HTTP/2 over TLS to one server, on Netty. Which server, and what follows from a failure, is decided in {@code client}. */
+/** An HTTP/2 and TLS client for one server, on Netty. Server selection and failure handling are in {@code client}. */
 @NullMarked
 package io.myriad.control.http;
 

@@ -3,9 +3,7 @@ package io.myriad.control.informer;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/**
- * Delays that double from one failure to the next, half of each random. Not thread-safe.
- */
+/** Exponential backoff, in which half of each delay is random. Not thread-safe. */
 final class Backoff {
     private final long firstNanos;
     private final long maxNanos;
@@ -18,7 +16,7 @@ final class Backoff {
         this.random = random;
     }
 
-    /** The delay after one more failure. */
+    /** Returns the delay after one more failure. */
     long nextNanos() {
         long ceiling = failures >= 30 ? maxNanos : Math.min(maxNanos, firstNanos << failures);
         failures = Math.min(failures + 1, 30);

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.control.client.ApiObject;
 
 /**
- * Converts an object to what an informer keeps of it, usually a small record; client-go calls this a transform. Must
- * copy what it keeps. Handlers are not called for an update that leaves the kept value equal.
+ * Converts an object to the value that an informer caches, usually a small record; client-go calls this a transform. It
+ * must copy any data that it retains. Handlers are not called for an update that leaves the cached value equal.
  */
 @FunctionalInterface
 public interface Extractor<T> {
-    /** What to keep, or null to keep nothing. */
+    /** Returns the value to cache, or null to omit the object from the cache. */
     @Nullable
     T extract(ApiObject object);
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * A way to look up kept values, by zero or more strings each. Used as the handle for look-ups, so it is made once and
- * kept in a constant.
+ * An informer index, which maps each cached value to zero or more index keys. The instance is the handle for lookups,
+ * so it is created once and stored in a constant.
  *
- * @param name for metrics and messages
- * @param values the strings under which a value is found; must depend on key and value alone
+ * @param name the name in metrics and messages
+ * @param values the index function, which must depend only on the object's key and value
  */
 public record Index<T>(String name, BiFunction<ObjectKey, T, Collection<String>> values) {
-    /** Finds values by namespace. */
+    /** Returns an index by namespace. */
     public static <T> Index<T> byNamespace() {
         return new Index<>("namespace", (key, value) -> List.of(key.namespace()));
     }

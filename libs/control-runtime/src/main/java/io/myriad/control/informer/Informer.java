@@ -24,12 +24,14 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.metrics.LogMarkers;
 
 /**
- * A local cache of a collection, kept current by a watch. Of each object it keeps what the {@link Extractor} returns.
+ * A local cache of a collection, kept current by a watch. For each object it stores the value that the
+ * {@link Extractor} returns.
  *
- * <p>Reads take no lock and are weakly consistent: every value was once returned by the server, but two values may be
- * of slightly different times. One thread at a time writes; handlers are called after the cache is updated.
+ * <p>Reads are lock-free and weakly consistent: every value was once returned by the server, but two values may be from
+ * slightly different times. One thread at a time writes; handlers are called after the cache is updated.
  *
- * <p>A controller that must see its own writes keeps a {@link Write} for the resourceVersion that the server returned.
+ * <p>A controller that must observe its own writes keeps a {@link Write} for the resourceVersion that the server
+ * returned.
  */
 public final class Informer<T> {
     private static final Logger log = LoggerFactory.getLogger(Informer.class);
@@ -37,13 +39,13 @@ public final class Informer<T> {
     private record Awaited(long version, CompletableFuture<Void> seen) {}
 
     /**
-     * A write to the collection that the server has answered.
+     * A completed write to the collection.
      *
-     * @param version the resourceVersion in the answer
-     * @param lists how many lists the informer had requested by then
+     * @param version the resourceVersion in the response
+     * @param lists the number of lists that the informer had requested by then
      */
     public record Write(long version, int lists) {
-        /** The one of two writes whose visibility implies that of the other. */
+        /** Returns the later of two writes, whose visibility implies that of the other. */
         public Write later(Write other) {
             return other.lists > lists || other.lists == lists && other.version > version ? other : this;
         }
@@ -78,27 +80,27 @@ public final class Informer<T> {
         return spec.resource();
     }
 
-    /** Completes when the first list is in the store and handlers have heard of it. */
+    /** Returns a future that completes when the initial list is in the cache and has been delivered to the handlers. */
     public CompletableFuture<Void> synced() {
         return synced;
     }
 
-    /** The value, or null when there is none. */
+    /** Returns the cached value, or null. */
     public @Nullable T get(String namespace, String name) {
         return store.get(new ObjectKey(namespace, name));
     }
 
-    /** The value, or null when there is none. */
+    /** Returns the cached value, or null. */
     public @Nullable T get(ObjectKey key) {
         return store.get(key);
     }
 
-    /** All values; a live view. */
+    /** Returns a live view of all values. */
     public Collection<T> values() {
         return Collections.unmodifiableCollection(store.values());
     }
 
-    /** All keys; a live view. */
+    /** Returns a live view of all keys. */
     public Set<ObjectKey> keys() {
         return Collections.unmodifiableSet(store.keySet());
     }
@@ -107,52 +109,55 @@ public final class Informer<T> {
         return store.size();
     }
 
-    /** The values found under {@code value} in an index of this informer, as they are now. */
+    /** Returns a snapshot of the values under an index key. */
     public List<T> byIndex(Index<T> index, String value) {
         Map<ObjectKey, T> found = buckets(index).get(value);
         return found == null ? List.of() : new ArrayList<>(found.values());
     }
 
-    /** How many values are found under {@code value} in an index of this informer. */
+    /** Returns the number of values under an index key. */
     public int countByIndex(Index<T> index, String value) {
         Map<ObjectKey, T> found = buckets(index).get(value);
         return found == null ? 0 : found.size();
     }
 
-    /** The strings an index has values for; a live view. */
+    /** Returns a live view of an index's keys. */
     public Set<String> indexKeys(Index<T> index) {
         return Collections.unmodifiableSet(buckets(index).keySet());
     }
 
-    /** Whether everything up to this resourceVersion of an object of the collection is in the store. */
+    /** Whether the cache reflects all changes to the collection up to this resourceVersion. */
     public boolean hasSeen(long resourceVersion) {
         return seenVersion >= resourceVersion;
     }
 
-    /** A write whose answer has just arrived with this resourceVersion. */
+    /** Returns a marker for a write that just completed with this resourceVersion. */
     public Write write(long resourceVersion) {
         return new Write(resourceVersion, requestedLists.get());
     }
 
-    /** A write whose resourceVersion is unknown, such as a deletion: only a later list is certain to reflect it. */
+    /**
+     * Returns a marker for a write with an unknown resourceVersion, such as a deletion. Only a later list is certain to
+     * reflect it.
+     */
     public Write writeWithoutVersion() {
         return write(Long.MAX_VALUE);
     }
 
     /**
-     * Whether the store has the write, or a list that was requested after it. The version alone may never be reached, if
-     * the server's data were restored from a snapshot.
+     * Whether the cache reflects the write, or a list that was requested after it. The version alone may never be
+     * reached if the store was restored from a snapshot.
      */
     public boolean hasSeen(Write write) {
         return hasSeen(write.version) || completedList > write.lists;
     }
 
-    /** Completes when everything up to this resourceVersion of an object of the collection is in the store. */
+    /** Returns a future that completes when the cache reflects all changes up to this resourceVersion. */
     CompletableFuture<Void> seen(long resourceVersion) {
         Awaited one = new Awaited(resourceVersion, new CompletableFuture<>());
         awaited.add(one);
         one.seen.whenComplete((done, error) -> awaited.remove(one));
-        completeAwaited(); // it may have come before it was awaited
+        completeAwaited(); // the version may already have been observed
         return one.seen;
     }
 
@@ -164,29 +169,30 @@ public final class Informer<T> {
         }
     }
 
-    /** The newest resourceVersion seen, 0 before the first list. */
+    /** Returns the last observed resourceVersion, or 0 before the first list. */
     public long resourceVersion() {
         return seenVersion;
     }
 
-    /** Events received, list items included. */
+    /** Returns the number of received events, including list items. */
     public long events() {
         return events.sum();
     }
 
-    /** Reports that an object of the collection could not be processed; the caller logs it. */
+    /** Reports that an object could not be processed. The caller is responsible for logging. */
     public void reportFailure(ObjectKey key, Throwable failure) {
         failures.failed(spec.resource(), key, failure);
     }
 
-    /** Exceptions and errors of extractors, indexes and handlers: each is a defect, logged and reported. */
+    /**
+     * Returns the number of exceptions and errors from extractors, indexes and handlers. Each is a bug, and is logged
+     * and reported.
+     */
     public long faults() {
         return faults.sum();
     }
 
-    /**
-     * Adds a handler. It first hears of everything there is, as initial, on this thread, then of changes.
-     */
+    /** Adds a handler. It first receives all cached values as initial adds, on this thread, and then all changes. */
     public Informer<T> addHandler(InformerHandler<T> handler) {
         writer.lock();
         try {
@@ -206,7 +212,7 @@ public final class Informer<T> {
         return buckets;
     }
 
-    // ---- writing, one thread at a time ----------------------------------------------------------------------
+    // ---- writing, one thread at a time
 
     private void put(ObjectKey key, T now, boolean initial) {
         T before = store.get(key);
@@ -277,7 +283,7 @@ public final class Informer<T> {
         reportFailure(key, failure);
     }
 
-    /** Takes what the reflector learns. */
+    /** Applies the reflector's lists and events to the cache. */
     private final class StoreSink implements Reflector.Sink {
         @Override
         public void listRequested() {
@@ -308,7 +314,8 @@ public final class Informer<T> {
                 if (gone != null) {
                     gone.forEach(Informer.this::remove);
                 }
-                // A list is never older than what was seen before, but for data that were put back: then all begins anew.
+                // Set unconditionally: a list is older than the last observed version only after a restore of the
+                // store.
                 seenVersion = number(resourceVersion);
                 completedList = requestedLists.get();
                 completeAwaited();

@@ -20,7 +20,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Selection;
 
 /**
- * Creates informers and shares their watches: specifications that differ only in what they keep use the same watch.
+ * Creates informers and shares their watches: specs that differ only in extractor or indexes use the same watch.
  * Informers are declared first, then {@link #start} starts those that are not running yet. Thread-safe.
  */
 public final class InformerFactory implements AutoCloseable {
@@ -53,13 +53,13 @@ public final class InformerFactory implements AutoCloseable {
         this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis);
     }
 
-    /** Sets who is told of objects that cannot be processed, beside the log. */
+    /** Sets the listener for objects that cannot be processed. They are logged in any case. */
     public void onFailure(FailureListener listener) {
         failures = listener;
     }
 
-    /** The informer for a specification; the same one when asked again. It does nothing before {@link #start}. */
-    @SuppressWarnings("unchecked") // a member under a specification was made from it
+    /** Returns the shared informer for a spec, creating it on first use. It is inactive until {@link #start}. */
+    @SuppressWarnings("unchecked") // the informer stored under a spec was created from that spec
     public synchronized <T> Informer<T> informer(InformerSpec<T> spec) {
         Member known = members.get(spec);
         if (known != null) {
@@ -85,13 +85,13 @@ public final class InformerFactory implements AutoCloseable {
         return informer;
     }
 
-    /** Whether some informer wants the whole objects of a resource, in all namespaces. */
+    /** Whether some informer watches the full objects of a resource in all namespaces. */
     public synchronized boolean watchesWhole(GroupVersionResource resource) {
         return members.keySet().stream().anyMatch(spec -> spec.resource().equals(resource)
                 && spec.namespace().isEmpty() && spec.selection().equals(Selection.ALL));
     }
 
-    /** Starts every informer that does not run yet. */
+    /** Starts all informers that are not running yet. */
     public void start() {
         List<Reflector> starting;
         synchronized (this) {
@@ -101,16 +101,16 @@ public final class InformerFactory implements AutoCloseable {
         starting.forEach(Reflector::start);
     }
 
-    /** Completes when all informers declared so far are synced. */
+    /** Returns a future that completes when all informers declared so far have synced. */
     public synchronized CompletableFuture<Void> allSynced() {
         return CompletableFuture.allOf(members.values().stream().map(member -> member.informer.synced())
                 .toArray(CompletableFuture[]::new));
     }
 
     /**
-     * Completes when the informers of whole collections have seen these versions.
+     * Returns a future that completes when the informers of unfiltered collections have observed the given versions.
      *
-     * @param versions of objects that were written, by resource: {@code replicasets.apps}
+     * @param versions resource versions by group resource, such as {@code replicasets.apps}
      */
     public synchronized CompletableFuture<Void> seen(Map<String, Long> versions) {
         List<CompletableFuture<Void>> seen = new ArrayList<>();
@@ -130,7 +130,7 @@ public final class InformerFactory implements AutoCloseable {
                 && spec.selection().fieldSelector().isEmpty();
     }
 
-    /** Stops one informer and forgets it; its watch ends when nobody else is fed by it. */
+    /** Stops and removes an informer. Its watch ends unless another informer shares it. */
     public synchronized void stop(Informer<?> informer) {
         members.values().removeIf(member -> {
             if (member.informer != informer) {

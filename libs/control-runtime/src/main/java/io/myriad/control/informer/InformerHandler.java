@@ -1,24 +1,24 @@
 package io.myriad.control.informer;
 
 /**
- * Receives changes of an informer, one call at a time and in the order of the server's events. Called on the thread
- * that reads the watch, so it must return quickly: enqueue a key, update a counter.
+ * Receives an informer's changes, one call at a time and in the order of the server's events. It is called on the
+ * thread that reads the watch, so it must return quickly, typically after enqueueing a key.
  */
 public interface InformerHandler<T> {
     /**
-     * A value is there.
+     * Called when an object is added.
      *
-     * @param initial whether it was there when the informer or the handler began
+     * @param initial whether it is part of the initial list, or was already cached when the handler was added
      */
     default void added(ObjectKey key, T now, boolean initial) {}
 
-    /** A value has changed. */
+    /** Called when an object's cached value changes. */
     default void updated(ObjectKey key, T before, T now) {}
 
-    /** A value is gone; {@code last} is what was known of it last. */
+    /** Called when an object is deleted, with its last known value. */
     default void deleted(ObjectKey key, T last) {}
 
-    /** Calls the same code for every change, with the key. */
+    /** Returns a handler that passes the key of every added, updated or deleted object to a callback. */
     static <T> InformerHandler<T> ofKey(java.util.function.Consumer<ObjectKey> onChange) {
         return new InformerHandler<>() {
             @Override

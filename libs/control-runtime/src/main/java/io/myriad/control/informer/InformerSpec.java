@@ -6,14 +6,14 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.Selection;
 
 /**
- * What an informer watches and keeps. Two equal specifications (same extractor object) share one informer of a factory;
- * two that differ only in what they keep share one watch.
+ * Specifies what an informer watches and caches. Equal specs (with the same extractor instance) share one informer of a
+ * factory; specs that differ only in extractor or indexes share one watch.
  *
- * @param resource the resource
- * @param namespace only this namespace, or empty for all
- * @param selection only these objects
- * @param extractor what is kept of each
- * @param indexes the look-ups wanted
+ * @param resource the watched resource
+ * @param namespace the watched namespace, or empty for all
+ * @param selection the selectors
+ * @param extractor converts each object to its cached value
+ * @param indexes the indexes to maintain
  */
 public record InformerSpec<T>(GroupVersionResource resource, String namespace, Selection selection,
         Extractor<T> extractor, List<Index<T>> indexes) {
@@ -21,7 +21,7 @@ public record InformerSpec<T>(GroupVersionResource resource, String namespace, S
         indexes = List.copyOf(indexes);
     }
 
-    /** All objects of a resource, without indexes. */
+    /** Returns a spec for all objects of a resource, without indexes. */
     public static <T> InformerSpec<T> of(GroupVersionResource resource, Extractor<T> extractor) {
         return new InformerSpec<>(resource, "", Selection.ALL, extractor, List.of());
     }

@@ -1,13 +1,12 @@
 package io.myriad.control.informer;
 
 /**
- * Names an object within its resource.
+ * Identifies an object within its resource.
  *
  * @param namespace the namespace, or empty for cluster-scoped objects
- * @param name the name
  */
 public record ObjectKey(String namespace, String name) implements Comparable<ObjectKey> {
-    /** A cluster-scoped object. */
+    /** Returns the key of a cluster-scoped object. */
     public static ObjectKey of(String name) {
         return new ObjectKey("", name);
     }

@@ -30,16 +30,16 @@ import io.myriad.metrics.LogMarkers;
  * Lists and watches a collection and passes its state and changes to sinks.
  *
  * <pre>
- *   LISTING --list complete--> WATCHING --ended, broken--> (pause) --> RESUMING --> WATCHING from the last version
- *      ^                          |                                       |
- *      +------ 410 Gone ----------+------ the servers' version is older --+
+ *   LISTING --list complete--> WATCHING --ended, broken--> (backoff) --> RESUMING --> WATCHING from the last version
+ *      ^                          |                                         |
+ *      +------ 410 Gone ----------+------- the server's version is older ---+
  * </pre>
  *
- * <p>The initial state is streamed by the watch itself (watch-list), so that neither side holds a whole list; servers
- * without that feature are asked for pages. After an interruption the watch resumes at the last resourceVersion, if
- * necessary at another server. The current resourceVersion is read first: if the servers' data were restored from an
- * older backup, a watch from a later version would stay silent, so the reflector relists. A watch that lasted as long as it
- * was to is no interruption.
+ * <p>The initial state is streamed by the watch itself (WatchList), so that neither side holds a whole list; with
+ * servers that lack this feature it falls back to paginated lists. After an interruption the watch resumes at the last
+ * resourceVersion, at another server if necessary. The current resourceVersion is read first: if the store was restored
+ * from an older backup, a watch from a later version would never deliver events, so the reflector relists. A watch that
+ * ends at its requested timeout does not count as an interruption.
  *
  * <p>No thread is blocked while it waits. The steps run on the client's virtual threads, one at a time except for
  * {@link #close}.
@@ -47,20 +47,20 @@ import io.myriad.metrics.LogMarkers;
 final class Reflector implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Reflector.class);
 
-    /** Objects per page where a server has no watch-list. */
+    /** The page size for servers without WatchList. */
     private static final int PAGE_ITEMS = 500;
-    /** Watches are renewed after 5 to 10 minutes, as client-go's, which spreads them over servers again. */
+    /** As in client-go, watches time out after 5 to 10 minutes, which rebalances them across servers. */
     private static final int WATCH_MIN_SECONDS = 300;
     private static final String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
-    /** A watch that ends sooner and brought nothing counts as a failure. */
+    /** A watch that ends sooner than this without any event counts as a failure. */
     private static final long SHORT_WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Hears what the collection holds. */
+    /** Receives the collection's lists and events. */
     interface Sink {
-        /** A list is about to be requested: its result contains every write that was answered before this call. */
+        /** Called before a list is requested. Its result contains every write that completed before this call. */
         void listRequested();
 
-        /** A list begins: what is not listed until {@link #listEnded} is gone. */
+        /** Called when a list starts. Objects that are not listed before {@link #listEnded} have been deleted. */
         void listBegan();
 
         void listed(ObjectKey key, ApiObject object);
@@ -71,7 +71,7 @@ final class Reflector implements AutoCloseable {
 
         void deleted(ObjectKey key, ApiObject object);
 
-        /** Nothing more happened up to this version. */
+        /** Called for a bookmark: there are no further events up to this version. */
         void progressed(String resourceVersion);
     }
 
@@ -79,7 +79,7 @@ final class Reflector implements AutoCloseable {
         void send(Sink sink, ObjectKey key, ApiObject object);
     }
 
-    /** How a reflector spends time; tests make it quick. */
+    /** The clock, scheduler and backoff of a reflector, which tests replace. */
     record Timing(LongSupplier nanoTime, RandomGenerator random, BiConsumer<Long, Runnable> afterNanos,
             long backoffFirstMillis, long backoffMaxMillis) {}
 
@@ -109,7 +109,7 @@ final class Reflector implements AutoCloseable {
         this.backoff = new Backoff(timing.backoffFirstMillis, timing.backoffMaxMillis, timing.random);
     }
 
-    /** Adds a sink; only before {@link #start}. */
+    /** Adds a sink. Must be called before {@link #start}. */
     void add(Sink sink) {
         if (started) {
             throw new IllegalStateException("reflector of " + path + " is running");
@@ -117,7 +117,7 @@ final class Reflector implements AutoCloseable {
         sinks.add(sink);
     }
 
-    /** Removes a sink at any time; returns whether one is left. */
+    /** Removes a sink, at any time. Returns whether any sink remains. */
     boolean remove(Sink sink) {
         sinks.remove(sink);
         return !sinks.isEmpty();
@@ -151,7 +151,7 @@ final class Reflector implements AutoCloseable {
         }
     }
 
-    /** All sinks get the same key, which they keep as long as the object exists. */
+    /** Passes an object to all sinks. They share one key instance, which they retain for the object's lifetime. */
     private void tell(Message message, ApiObject object) {
         ObjectKey key = new ObjectKey(object.namespace(), object.name());
         for (Sink sink : sinks) {
@@ -164,7 +164,7 @@ final class Reflector implements AutoCloseable {
         timing.afterNanos.accept(backoff.nextNanos(), this::proceed);
     }
 
-    // ---- pages ----------------------------------------------------------------------------------------------
+    // ---- paginated lists
 
     private void list(String continueToken, int limit) {
         if (stopped) {
@@ -201,7 +201,7 @@ final class Reflector implements AutoCloseable {
     private void listFailed(Throwable error, String continueToken) {
         Throwable cause = error.getCause() == null ? error : error.getCause();
         if (code(cause) == 410 && !continueToken.isEmpty()) {
-            list("", 0); // the pages took longer than the server keeps history: all at once
+            list("", 0); // the continue token expired: fall back to an unpaginated list
             return;
         }
         log.warn(LogMarkers.MAY_FLOOD, "Failed to list {}, retrying: {}", path, cause.getMessage());
@@ -213,7 +213,7 @@ final class Reflector implements AutoCloseable {
         sinks.forEach(sink -> sink.listEnded(version));
     }
 
-    // ---- watch ----------------------------------------------------------------------------------------------
+    // ---- watch
 
     private void resume() {
         CompletableFuture<String> asked = versions.current(path, selection);

@@ -12,8 +12,8 @@ import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Selection;
 
 /**
- * Asks which version collections are at. Callers that ask during a request share the next one, so a thousand watches
- * of one collection that broke together cost two requests. Thread-safe.
+ * Queries the current resource version of collections. Callers that arrive during a request share the next one, so a
+ * thousand watches of one collection that broke together cost two requests. Thread-safe.
  */
 final class VersionQuery {
     private final ApiClient client;
@@ -24,7 +24,10 @@ final class VersionQuery {
         this.client = client;
     }
 
-    /** The collection's version at some time after this call. Cancelling the future leaves those who share it alone. */
+    /**
+     * Returns the collection's resource version as of some time after this call. Cancelling the future does not affect
+     * other callers.
+     */
     CompletableFuture<String> current(ApiPath path, Selection selection) {
         CompletableFuture<String> answer;
         synchronized (this) {

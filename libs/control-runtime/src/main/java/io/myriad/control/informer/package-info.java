@@ -1,6 +1,6 @@
 /**
- * Informers: local caches of API objects, kept current by list and watch. What a change leads to is decided by
- * controllers, through {@code queue}.
+ * Informers: local caches of API objects, kept current by list and watch. Controllers react to their changes through
+ * the work queues in {@code queue}.
  */
 @NullMarked
 package io.myriad.control.informer;

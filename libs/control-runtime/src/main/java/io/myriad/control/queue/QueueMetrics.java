@@ -11,13 +11,16 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue's figures under client-go's names. One object per queue name lives as long as the process; queues that come and
- * go with leadership are {@link #watch}ed one after the other.
+ * Work queue metrics with client-go's names. There is one instance per queue name for the life of the process; the
+ * queue of each leadership term is attached with {@link #watch}.
  */
 public final class QueueMetrics {
     private static final double NANOS = 1e9;
     private static final int BOUND_COUNT = 10;
-    /** From ten nanoseconds, ten times as long each time, with the rounding errors of upstream: rules compare text. */
+    /**
+     * Buckets from 10 ns in factors of ten, with upstream's rounding errors, because alerting rules match the
+     * {@code le} label as text.
+     */
     private static final double[] BOUNDS = DoubleStream.iterate(10e-9, bound -> bound * 10).limit(BOUND_COUNT)
             .toArray();
 
@@ -50,7 +53,7 @@ public final class QueueMetrics {
         }).tag("name", name).register(registry);
     }
 
-    /** From now on depth and running work are this queue's; null for none. */
+    /** Sets the queue whose depth and unfinished work are reported, or null for none. */
     public void watch(@Nullable WorkQueue<?> newQueue) {
         queue.set(newQueue);
     }

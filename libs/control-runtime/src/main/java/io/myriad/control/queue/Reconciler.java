@@ -1,18 +1,18 @@
 package io.myriad.control.queue;
 
 /**
- * Brings the object with a key to its desired state. Called by one thread at a time per key. A thrown exception leads
- * to a retry; {@link io.myriad.api.StatusException} and {@link io.myriad.control.client.TransportException} are
- * expected, any other is logged as a bug.
+ * Drives the object with a given key to its desired state. Called by one thread at a time per key. An exception causes
+ * a retry; {@link io.myriad.api.StatusException} and {@link io.myriad.control.client.TransportException} are expected,
+ * and any other is logged as a bug.
  */
 @FunctionalInterface
 public interface Reconciler<K> {
-    /** Nothing more to do until something changes. */
+    /** No requeue: wait for the next change. */
     long DONE = 0;
 
-    /** Not yet: what this needs to see has not arrived. Comes back after the key's retry delay. */
+    /** Requeue with the key's retry backoff, typically because a cache is stale. */
     long RETRY = -1;
 
-    /** Works on a key; returns after how many milliseconds to come back, or {@link #DONE} or {@link #RETRY}. */
+    /** Reconciles a key. Returns the requeue delay in milliseconds, or {@link #DONE} or {@link #RETRY}. */
     long reconcile(K key) throws InterruptedException;
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A key that is added while it is being processed is queued again after {@link #done}, so no change is lost. Keys
  * can be added with a delay or for a retry; the retry delay doubles with each failure until {@link #forget}.
  *
- * <p>Keys of low priority wait behind all others, as in controller-runtime's queue, but never forever: every tenth key taken is
- * one of them.
+ * <p>Low-priority keys wait behind all others, as in controller-runtime's queue, but cannot starve: every tenth key
+ * taken is one of them.
  *
  * <pre>
  *   absent --add--> WAITING --take--> WORKING --add--> WORKING_DIRTY
@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * additions and retries never block. Thread-safe.
  */
 public final class WorkQueue<K> {
-    /** Enough for every object of the largest cluster. */
+    /** The default capacity, enough for every object of the largest cluster. */
     public static final int KEYS_MAX_DEFAULT = 1_000_000;
 
-    /** While other keys wait, one key of low priority is taken in so many. */
+    /** While other keys are waiting, one in this many keys taken has low priority. */
     private static final int LOW_PRIORITY_TURN = 10;
 
-    /** Longer delays are shortened to this, so that due times can be compared by subtraction. */
+    /** Delays are capped at this value, so that due times can be compared by subtraction. */
     private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
 
     private enum State {
@@ -52,13 +52,13 @@ public final class WorkQueue<K> {
     private record Delayed<K>(K key, long dueNanos, long sequence) {}
 
     /**
-     * How retries are spaced.
+     * The exponential backoff of retries.
      *
      * @param firstMillis the delay after the first failure
-     * @param maxMillis the longest delay
+     * @param maxMillis the maximum delay
      */
     public record Retry(long firstMillis, long maxMillis) {
-        /** Client-go's: 5 ms doubling to 1000 s, here cut at 5 minutes. */
+        /** Starts at 5 ms like client-go's default, but is capped at 5 minutes instead of 1000 s. */
         public static final Retry DEFAULT = new Retry(5, 300_000);
     }
 
@@ -74,7 +74,7 @@ public final class WorkQueue<K> {
     private final Map<K, State> states = new HashMap<>();
     private final Map<K, Long> sinceNanos = new HashMap<>();
     private final ArrayDeque<K> waiting = new ArrayDeque<>();
-    /** Keys that got a higher priority or were taken since are passed over. */
+    /** The low-priority keys. Entries that have since been promoted or taken are skipped. */
     private final ArrayDeque<K> waitingLow = new ArrayDeque<>();
     private final Map<K, Delayed<K>> delayedByKey = new HashMap<>();
     private final PriorityQueue<Delayed<K>> delayed = new PriorityQueue<>((a, b) -> {
@@ -83,17 +83,17 @@ public final class WorkQueue<K> {
     });
     private final Map<K, Integer> failures = new HashMap<>();
     private long sequence;
-    /** The taker that waits for the next delayed key; the others only wait to be signalled. */
+    /** The one waiting thread that times the next delayed key; the others wait for a signal. */
     private @Nullable Thread timekeeper;
     private int lowCount;
     private int turn;
     private boolean closed;
 
     /**
-     * @param name for metrics
-     * @param keysMax how many keys it holds at most
-     * @param nanoTime the clock
-     * @param random for the spread of retries
+     * @param name the queue's name in metrics
+     * @param keysMax the capacity
+     * @param nanoTime a monotonic clock
+     * @param random the source of retry jitter
      */
     public WorkQueue(String name, int keysMax, Retry retry, LongSupplier nanoTime, RandomGenerator random,
             QueueMetrics metrics) {
@@ -109,12 +109,12 @@ public final class WorkQueue<K> {
         return name;
     }
 
-    /** The key needs work now. Waits while the queue is full; returns at once when it is closed. */
+    /** Adds a key. Blocks while the queue is full, and does nothing if it is closed. */
     public void add(K key) {
         add(key, State.WAITING);
     }
 
-    /** As {@link #add}, with low priority, unless the key waits already. */
+    /** Like {@link #add}, but with low priority. A key that is already queued keeps its priority. */
     public void addWithLowPriority(K key) {
         add(key, State.WAITING_LOW);
     }
@@ -131,7 +131,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** The key needs work after a while; the earlier of two times holds. */
+    /** Adds a key after a delay. If it is already delayed, the earlier time applies. */
     public void addAfter(K key, long delayMillis) {
         lock.lock();
         try {
@@ -145,7 +145,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Work on the key failed: again after a delay that doubles each time. */
+    /** Requeues a failed key with exponential backoff. */
     public void retry(K key) {
         lock.lock();
         try {
@@ -161,7 +161,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Work on the key succeeded: its next retry starts with the shortest delay again. */
+    /** Resets a key's backoff after a success. */
     public void forget(K key) {
         lock.lock();
         try {
@@ -171,7 +171,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** How often the key has been retried since it was forgotten. */
+    /** Returns the number of a key's retries since its last {@link #forget}. */
     public int retries(K key) {
         lock.lock();
         try {
@@ -181,7 +181,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** The next key to work on; waits for one. Null when the queue is closed. */
+    /** Blocks for the next key. Returns null if the queue is closed. */
     public @Nullable K take() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -200,7 +200,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** The next key to work on, or null when there is none now. */
+    /** Returns the next key, or null if none is ready. */
     public @Nullable K poll() {
         lock.lock();
         try {
@@ -225,7 +225,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Work on the key is over, whatever came of it. To be called once for each key taken. */
+    /** Marks a key as processed, regardless of the result. Must be called once for each key taken. */
     public void done(K key) {
         lock.lock();
         try {
@@ -245,7 +245,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Keys that wait for a worker, not counting those for later. */
+    /** Returns the number of keys that wait for a worker, excluding delayed ones. */
     public int depth() {
         lock.lock();
         try {
@@ -255,7 +255,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Keys that are for later. */
+    /** Returns the number of delayed keys. */
     public int delayedCount() {
         lock.lock();
         try {
@@ -265,7 +265,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** For how many seconds the pieces of work have been going on that are not done. */
+    /** Returns how many seconds each key that is being processed has been in progress. */
     DoubleStream workingSeconds() {
         lock.lock();
         try {
@@ -282,7 +282,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Ends it: takers get null, what waits is dropped, additions do nothing. */
+    /** Shuts the queue down: {@link #take} returns null, queued keys are dropped, and additions are ignored. */
     public void close() {
         lock.lock();
         try {
@@ -300,7 +300,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    // ---- under the lock -------------------------------------------------------------------------------------
+    // ---- under the lock
 
     private void enqueue(K key, State priority) {
         if (closed) {
@@ -378,7 +378,7 @@ public final class WorkQueue<K> {
         delayedByKey.put(key, entry);
         delayed.add(entry);
         if (delayed.peek() == entry) {
-            timekeeper = null; // whoever is signalled waits for this key
+            timekeeper = null; // the signalled thread takes over timing this key
             work.signal();
         }
     }

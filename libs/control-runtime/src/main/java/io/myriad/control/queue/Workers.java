@@ -14,7 +14,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.control.client.TransportException;
 
 /**
- * Virtual threads that take keys from a work queue and reconcile them. To stop, they take no more keys, may finish
+ * Virtual threads that take keys from a work queue and reconcile them. When stopped, they take no more keys, may finish
  * their current one within a grace period, and are interrupted after it.
  */
 public final class Workers<K> {
@@ -37,7 +37,10 @@ public final class Workers<K> {
         return start(queue, count, reconciler, (key, failure) -> {});
     }
 
-    /** The same, with a listener for keys whose reconciliation throws anything but an error of the API. They are retried. */
+    /**
+     * Starts workers with a listener for keys whose reconciliation throws anything other than an API error. Such keys
+     * are retried too.
+     */
     public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler,
             BiConsumer<K, Throwable> onDefect) {
         Workers<K> workers = new Workers<>(queue, reconciler, onDefect);
@@ -56,10 +59,10 @@ public final class Workers<K> {
     }
 
     /**
-     * Closes the queue and ends the workers.
+     * Closes the queue and stops the workers.
      *
-     * @param graceMillis how long work that is going on may take
-     * @return completes when no worker is left
+     * @param graceMillis how long in-progress work may take before it is interrupted
+     * @return a future that completes when all workers have exited
      */
     public CompletableFuture<Void> stop(long graceMillis) {
         queue.close();
@@ -78,7 +81,7 @@ public final class Workers<K> {
                 work(key);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // told to stop
+            Thread.currentThread().interrupt(); // interrupted by stop()
         }
     }
 

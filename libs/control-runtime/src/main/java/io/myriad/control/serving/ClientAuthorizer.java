@@ -37,40 +37,43 @@ public final class ClientAuthorizer {
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int KNOWN_MAX = 256;
 
-    /** Whether it may. */
+    /** The result of authenticating and authorizing a request. */
     public enum Decision {
-        /** It may. */
+        /** The request is allowed. */
         YES,
-        /** Nobody knows the client. */
+        /** The client is not authenticated. */
         UNKNOWN_CLIENT,
-        /** The client is known and may not. */
+        /** The client is authenticated but not authorized. */
         NO,
-        /** The API server does not say. */
+        /** The API server did not respond to the review. */
         NOT_ANSWERED
     }
 
     /**
-     * What a client wants to do.
+     * The attributes of a request to authorize.
      *
-     * @param field the field of a SubjectAccessReview's spec that says so
-     * @param attributes its value
+     * @param field the field of the SubjectAccessReview's spec that holds them
+     * @param attributes the value of that field
      */
     public record Access(String field, Map<String, String> attributes) {
-        /** To read a page of the component. */
+        /** Returns the attributes for a GET of a non-resource path. */
         public static Access toRead(String path) {
             return new Access("nonResourceAttributes", Map.of("path", path, "verb", "get"));
         }
 
-        /** To use a part of a kubelet's API, such as {@code stats}; an empty name stands for all nodes. */
+        /**
+         * Returns the attributes for a node subresource of the kubelet API, such as {@code stats}. An empty name means
+         * all nodes.
+         */
         public static Access ofNode(String name, String verb, String subresource) {
             return new Access("resourceAttributes", Map.of("version", "v1", "resource", "nodes", "name", name,
                     "subresource", subresource, "verb", verb));
         }
     }
 
-    /** Asks the API server. */
+    /** Sends reviews to the API server. */
     public interface Reviews {
-        /** The review with its status. */
+        /** Creates a review and returns it with its status. */
         ObjectNode create(GroupVersionResource resource, ObjectNode review);
     }
 
@@ -84,14 +87,14 @@ public final class ClientAuthorizer {
     private final LongSupplier nanoTime;
     private final LinkedHashMap<Question, Known> known = new LinkedHashMap<>();
 
-    /** @param client one whose user may create reviews */
+    /** @param client a client that may create TokenReviews and SubjectAccessReviews */
     public ClientAuthorizer(ApiClient client) {
         this((resource, review) -> client.create(ApiPath.of(resource), review), System::nanoTime);
     }
 
     /**
-     * @param reviews answers the questions
-     * @param nanoTime a steady clock
+     * @param reviews sends the reviews
+     * @param nanoTime a monotonic clock
      */
     public ClientAuthorizer(Reviews reviews, LongSupplier nanoTime) {
         this.reviews = reviews;
@@ -99,10 +102,10 @@ public final class ClientAuthorizer {
     }
 
     /**
-     * Whether a client may do something. Waits for the API server.
+     * Authenticates and authorizes a request. May block on the API server.
      *
-     * @param certificate the client's, verified; or null
-     * @param token what it sent as bearer; or null
+     * @param certificate the verified client certificate, or null
+     * @param token the bearer token, or null
      */
     public Decision authorize(@Nullable X509Certificate certificate, @Nullable String token, Access access) {
         if (certificate == null && token == null) {
@@ -134,7 +137,7 @@ public final class ClientAuthorizer {
         return decision;
     }
 
-    /** The common name is the user, organizations are the groups. */
+    /** Returns a certificate's user: the common name is the user name, and the organizations are the groups. */
     private static @Nullable User user(X509Certificate certificate) {
         CertificateSubject subject;
         try {

@@ -18,9 +18,10 @@ import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 
 /**
- * What every component answers at {@code /healthz}, {@code /livez}, {@code /readyz} and {@code /metrics}, and those with
- * {@link DebugPages} at {@code /statusz} and {@code /flagz}. Health is open to everybody, with {@code ?verbose} for all
- * checks and {@code /readyz/NAME} for one; the rest requires {@link ClientAuthorizer}.
+ * The endpoints that every component serves: {@code /healthz}, {@code /livez}, {@code /readyz} and {@code /metrics},
+ * and with {@link DebugPages} also {@code /statusz} and {@code /flagz}. The health endpoints need no authentication,
+ * and support {@code ?verbose} for all checks and {@code /readyz/NAME} for one. The others require
+ * {@link ClientAuthorizer}.
  */
 public final class ComponentPages {
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -35,33 +36,33 @@ public final class ComponentPages {
     private final @Nullable DebugPages debugging;
 
     /**
-     * An answer as a whole.
+     * A complete HTTP response.
      *
-     * @param warning the header {@code Warning}, or empty
+     * @param warning the {@code Warning} header, or empty
      */
     public record Page(int code, String type, String text, String warning) {
-        /** A page without a warning. */
+        /** Creates a response without a warning. */
         public Page(int code, String type, String text) {
             this(code, type, text, "");
         }
 
-        /** A page of plain text. */
+        /** Creates a plain text response. */
         public static Page text(int code, String text) {
             return new Page(code, TEXT, text);
         }
     }
 
     /**
-     * A request as far as it matters here.
+     * The parts of an HTTP request that these endpoints use.
      *
-     * @param query with its leading question mark left out, or null
-     * @param certificate the client's, verified; or null
-     * @param authorization the header of this name, or null
-     * @param accept the header of this name, or empty
+     * @param query the query string without its question mark, or null
+     * @param certificate the verified client certificate, or null
+     * @param authorization the Authorization header, or null
+     * @param accept the Accept header, or empty
      */
     public record Request(String method, String path, @Nullable String query, @Nullable X509Certificate certificate,
             @Nullable String authorization, String accept) {
-        /** The bearer token, or null. */
+        /** Returns the bearer token, or null. */
         public @Nullable String token() {
             return authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
                     ? authorization.substring(BEARER.length()).strip()
@@ -70,17 +71,17 @@ public final class ComponentPages {
     }
 
     /**
-     * @param checks what must be true to be ready, by name; asked for each request
-     * @param metrics the text of {@code /metrics}
-     * @param readers who may read it
+     * @param checks the readiness checks by name, evaluated on each request
+     * @param metrics renders {@code /metrics}
+     * @param readers authorizes its clients
      */
     public ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers) {
         this(checks, metrics, readers, null, Map::of);
     }
 
     /**
-     * @param component the component's name at {@code /statusz} and {@code /flagz}; null: there are no such pages
-     * @param flags the values of its flags
+     * @param component the component's name in {@code /statusz} and {@code /flagz}, or null to disable them
+     * @param flags supplies the values of its flags
      */
     public ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers,
             @Nullable String component, Supplier<Map<String, String>> flags) {
@@ -91,19 +92,22 @@ public final class ComponentPages {
         this.debugging = component == null ? null : DebugPages.ofProcess(component, flags, () -> PATHS);
     }
 
-    /** Adds pages of metrics, by path. To be called before requests come. */
+    /** Adds metrics endpoints by path. Must be called before serving. */
     public ComponentPages with(Map<String, Supplier<String>> more) {
         metrics.putAll(more);
         return this;
     }
 
-    /** Adds a check to {@code /readyz} only, since liveness probes may use {@code /healthz}. To be called before requests come. */
+    /**
+     * Adds a check to {@code /readyz} only, since liveness probes may use {@code /healthz}. Must be called before
+     * serving.
+     */
     public ComponentPages withReadiness(String name, BooleanSupplier check) {
         Objects.requireNonNull(checks.get("readyz")).put(name, check);
         return this;
     }
 
-    /** Adds a check to {@code /livez} and the other two. To be called before requests come. */
+    /** Adds a check to {@code /livez}, {@code /healthz} and {@code /readyz}. Must be called before serving. */
     public ComponentPages withLiveness(String name, BooleanSupplier check) {
         checks.values().forEach(ofPath -> ofPath.put(name, check));
         return this;
@@ -115,7 +119,7 @@ public final class ComponentPages {
         return all;
     }
 
-    /** The page at a path, or null if there is none. May wait for the API server. */
+    /** Returns the response to a request, or null if its path is not served here. May block on the API server. */
     public @Nullable Page find(Request request) {
         String[] parts = request.path.split("/", 3);
         String name = parts.length > 1 ? parts[1] : "";
@@ -134,7 +138,9 @@ public final class ComponentPages {
         return one.isEmpty() ? all(name, wanted, request.query) : one(one, wanted.get(one));
     }
 
-    /** The metrics at a path, for a client that the caller has authorized itself; null if there are none. */
+    /**
+     * Returns the metrics at a path for a client that the caller has already authorized, or null if the path has none.
+     */
     public @Nullable Page metrics(String path) {
         Supplier<String> figures = metrics.get(path);
         return figures == null ? null : new Page(200, MetricsText.TYPE, figures.get());

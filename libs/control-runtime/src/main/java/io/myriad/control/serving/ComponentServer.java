@@ -9,10 +9,10 @@ public final class ComponentServer implements AutoCloseable {
     private ComponentServer() {}
 
     /**
-     * Starts serving.
+     * Starts the server.
      *
-     * @param serving where and how
-     * @throws IOException when the port cannot be had or the files cannot be read; the message says which
+     * @param serving the address and TLS settings
+     * @throws IOException if the port cannot be bound or the TLS files cannot be read; the message says which
      */
     public static ComponentServer start(Serving serving, ComponentPages pages) throws IOException {
         ComponentServer component = new ComponentServer();
@@ -24,7 +24,7 @@ public final class ComponentServer implements AutoCloseable {
         return component;
     }
 
-    /** The port that is listened on. */
+    /** Returns the bound port. */
     public int port() {
         return server.port();
     }

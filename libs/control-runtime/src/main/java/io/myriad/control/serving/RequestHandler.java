@@ -12,7 +12,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the requests of one connection answered, one at a time. */
+/** Dispatches the requests of one connection to a handler, one at a time. */
 public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger log = LoggerFactory.getLogger(RequestHandler.class);
     private static final String BAD_REQUEST = "400 Bad Request";
@@ -21,7 +21,7 @@ public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRe
     private final Executor threads;
     private volatile boolean busy;
 
-    /** @param threads run the handler */
+    /** @param threads the executor that runs the handler */
     RequestHandler(Consumer<ServerExchange> handler, Executor threads) {
         this.handler = handler;
         this.threads = threads;

@@ -35,15 +35,15 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTPS server of a component. Each request is handled on a virtual thread of its own. It never looks up the names of
- * clients, so that probes are answered while DNS is not.
+ * The HTTPS server of a component. Each request is handled on its own virtual thread. It does no reverse DNS lookups,
+ * so probes succeed while DNS is down.
  */
 public final class SecurePort implements AutoCloseable {
-    /** Open connections; one more is closed at once. */
+    /** Maximum number of open connections; further ones are closed immediately. */
     static final int CONNECTIONS_MAX = 4_096;
-    /** A request's body; nothing that is served here needs one. */
+    /** Maximum request body size. No endpoint here needs a body. */
     private static final int BODY_BYTES_MAX = 64 << 10;
-    /** How long a connection without a request is kept. */
+    /** The idle timeout of a connection. */
     private static final int IDLE_SECONDS = 90;
 
     private final EventLoopGroup loops;
@@ -54,10 +54,10 @@ public final class SecurePort implements AutoCloseable {
     private @Nullable Channel listening;
 
     /**
-     * A server that does not listen yet.
+     * Creates a server that is not listening yet.
      *
-     * @param name the prefix of its threads' names
-     * @param eventLoops how many threads read and write its connections
+     * @param name the prefix of its thread names
+     * @param eventLoops the number of I/O threads
      */
     public SecurePort(String name, int eventLoops) {
         this.loops = new MultiThreadIoEventLoopGroup(eventLoops, new DefaultThreadFactory(name + "-io", true),
@@ -66,10 +66,10 @@ public final class SecurePort implements AutoCloseable {
     }
 
     /**
-     * Starts serving; closes this if it cannot.
+     * Starts listening, and closes this server if that fails.
      *
-     * @param handler answers a request; may block
-     * @throws IOException when the port cannot be had or the files cannot be read; the message says which
+     * @param handler handles a request; may block
+     * @throws IOException if the port cannot be bound or the TLS files cannot be read; the message says which
      */
     public void listen(Serving serving, Consumer<ServerExchange> handler) throws IOException {
         try {
@@ -114,28 +114,28 @@ public final class SecurePort implements AutoCloseable {
         serveHttp(channel.pipeline(), handler, threads);
     }
 
-    /** Adds the handlers that come after TLS. */
+    /** Adds the HTTP handlers that follow the TLS handler. */
     public static void serveHttp(ChannelPipeline pipeline, Consumer<ServerExchange> handler, Executor threads) {
         pipeline.addLast(new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX),
                 new RequestHandler(handler, threads));
     }
 
-    /** The port that is listened on. */
+    /** Returns the bound port. */
     public int port() {
         return ((InetSocketAddress) Objects.requireNonNull(listening).localAddress()).getPort();
     }
 
-    /** How many connections are open. */
+    /** Returns the number of open connections. */
     public int connections() {
         return connections.size();
     }
 
-    /** One of its event loops, for timers. */
+    /** Returns one of the server's event loops, for timers. */
     public EventLoop eventLoop() {
         return loops.next();
     }
 
-    /** The threads of its requests, which are interrupted when it is closed. */
+    /** Returns the executor of request handlers, whose threads are interrupted on close. */
     public ExecutorService threads() {
         return threads;
     }
@@ -150,7 +150,8 @@ public final class SecurePort implements AutoCloseable {
         }
         connections.close();
         threads.shutdownNow();
-        // A closed channel has its port until its loop selects again or ends, and the next server may want it at once.
+        // Wait, since a closed channel holds its port until its event loop selects again or ends, and a new server may
+        // bind it immediately.
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

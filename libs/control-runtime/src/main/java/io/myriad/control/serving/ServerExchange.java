@@ -26,9 +26,9 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
-/** A request at a {@link SecurePort}, and its answer. */
+/** A request to a {@link SecurePort}, and its response. */
 public final class ServerExchange {
-    /** The query has an invalid escape sequence. */
+    /** Thrown if the query has an invalid escape sequence. */
     static final class MalformedQueryException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -53,7 +53,7 @@ public final class ServerExchange {
         this.target = request.uri();
         this.query = new QueryStringDecoder(request.uri());
         this.headers = request.headers();
-        // What a handler has reserved for an upgrade that it then refuses is freed when the connection closes.
+        // Close the connection after a rejected upgrade, since that frees what the handler reserved for it.
         this.keepAlive = HttpUtil.isKeepAlive(request) && !headers.contains(HttpHeaderNames.UPGRADE);
         this.certificate = certificate(ctx);
         this.done = done;
@@ -82,17 +82,17 @@ public final class ServerExchange {
         return method;
     }
 
-    /** Path and query as sent. */
+    /** Returns the raw path and query. */
     public String target() {
         return target;
     }
 
-    /** Without the query, decoded. */
+    /** Returns the decoded path, without the query. */
     public String path() {
         return query.path();
     }
 
-    /** The decoded query. If it is malformed, this throws an exception that the server answers with 400. */
+    /** Returns the decoded query. If it is malformed, throws an exception that results in status 400. */
     public Map<String, List<String>> query() {
         try {
             return query.parameters();
@@ -109,7 +109,7 @@ public final class ServerExchange {
     /**
      * Waits for a result.
      *
-     * @throws CancellationException if the client leaves first, which cancels the work
+     * @throws CancellationException if the client disconnects first, which cancels the work
      */
     public <T> T await(CompletableFuture<T> result) {
         ChannelFutureListener cancel = closed -> result.cancel(false);
@@ -121,7 +121,7 @@ public final class ServerExchange {
         }
     }
 
-    /** A header's value, or empty. */
+    /** Returns a header's value, or empty. */
     public String header(String name) {
         return headers.get(name, "");
     }
@@ -130,12 +130,12 @@ public final class ServerExchange {
         return headers;
     }
 
-    /** The connection, for a handler that switches it to another protocol in place of an answer. */
+    /** Returns the connection, for a handler that upgrades it to another protocol instead of responding. */
     public Channel channel() {
         return channel;
     }
 
-    /** The request as the pages of every component see it. */
+    /** Returns the request in the form that {@link ComponentPages} uses. */
     public ComponentPages.Request asked() {
         int question = target.indexOf('?');
         return new ComponentPages.Request(method, path(), question < 0 ? null : target.substring(question + 1),
@@ -174,7 +174,7 @@ public final class ServerExchange {
                 .addListener(keepAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
     }
 
-    /** Begins an answer whose body follows in pieces; the connection is closed after it. */
+    /** Starts a chunked response. The connection is closed after it. */
     public Channel stream(String type) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, type).set(HttpHeaderNames.CONNECTION, "close");

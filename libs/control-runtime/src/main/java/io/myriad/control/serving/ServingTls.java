@@ -24,8 +24,8 @@ import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
 
 /**
- * The server's side of TLS as {@link Serving} describes it, read again when its files change. Without a certificate, a
- * self-signed one is generated on the first connection.
+ * The server's TLS context for the given {@link Serving} options, reloaded when its files change. Without a
+ * certificate, a self-signed one is generated on the first connection.
  */
 public final class ServingTls implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ServingTls.class);
@@ -37,10 +37,10 @@ public final class ServingTls implements AutoCloseable {
     }
 
     /**
-     * Reads the files.
+     * Loads the TLS files.
      *
-     * @param current takes the context for the next connections, before this returns and after each change
-     * @throws IOException when they cannot be read; the message says which
+     * @param current receives the context for new connections, before this method returns and after each reload
+     * @throws IOException if a file cannot be read; the message names it
      */
     public static ServingTls open(Serving serving, Consumer<SSLContext> current) throws IOException {
         Path certificate = serving.certificate();
@@ -77,7 +77,9 @@ public final class ServingTls implements AutoCloseable {
         }
     }
 
-    /** What checks clients' certificates; without authorities nobody is trusted, and nobody is asked for one. */
+    /**
+     * Returns the trust managers for client certificates. Without client CAs, no certificate is trusted or requested.
+     */
     private static TrustManager[] clients(@Nullable Path authorities) throws IOException {
         try {
             if (authorities == null) {

@@ -1,4 +1,7 @@
-/** The secure port of a component: health checks for everybody, metrics for clients that the API server authorizes. */
+/**
+ * The secure port of a component: unauthenticated health checks, and metrics for clients that the API server
+ * authorizes.
+ */
 @NullMarked
 package io.myriad.control.serving;
 
