@@ -13,19 +13,19 @@ import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.model.simulation.QuantityWave;
 
-/** Reads a {@link Behavior} from a pod's annotations. What is wrong with them is left out and told. */
+/** Reads a {@link Behavior} from a pod's annotations. Invalid annotations are ignored and reported. */
 final class BehaviorReader {
-    /** All annotations that are read here begin so. */
+    /** The prefix of all behavior annotations. */
     static final String PREFIX = "myriad.io/";
     private static final List<String> USAGE = List.of("cpu", "memory");
-    /** Log and usage are read where they are shown. */
+    /** Valid annotation names. The log and usage annotations are read by the code that serves logs and metrics. */
     private static final Set<String> KNOWN = Set.of("container", "run-seconds", "exit-code", "start-seconds",
             "flap-seconds", "fail", "log", "cpu", "memory");
     private static final int EXIT_CODE_MAX = 255;
 
     private final JsonNode annotations;
     private final JsonNode containers;
-    /** By the annotation's name without the prefix. */
+    /** Validation errors, by annotation name without the prefix. */
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     private BehaviorReader(JsonNode annotations, JsonNode containers) {
@@ -33,7 +33,7 @@ final class BehaviorReader {
         this.containers = containers;
     }
 
-    /** The behavior of a pod with these annotations and this spec. */
+    /** Returns the behavior of a pod with the given annotations and spec. */
     static Behavior read(JsonNode annotations, JsonNode spec) {
         for (String name : annotations.propertyNames()) {
             if (name.startsWith(PREFIX)) {
@@ -43,7 +43,7 @@ final class BehaviorReader {
         return Behavior.ORDINARY;
     }
 
-    /** What is wrong with annotations for pods that are not known yet, by their names without the prefix. */
+    /** Validates annotations without a pod spec. Returns the errors by annotation name without the prefix. */
     static Map<String, String> problems(JsonNode annotations) {
         BehaviorReader reader = new BehaviorReader(annotations, MissingNode.getInstance());
         reader.read();
@@ -87,7 +87,7 @@ final class BehaviorReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // told below
+            // reported below
         }
         ignore(key, "is not a number from " + min + " to " + max);
         return fallback;
@@ -129,7 +129,7 @@ final class BehaviorReader {
         return container.path("name").asString("").equals(name);
     }
 
-    /** The probes that the containers have, and those that must fail even if no container has one. */
+    /** Returns the containers' probes, plus default ones where the behavior requires a probe to fail. */
     private List<Probe> probes(String container, Behavior.Fault fault, boolean startsSlowly) {
         List<Probe> probes = new ArrayList<>();
         for (Probe.Kind kind : Probe.Kind.values()) {
