@@ -7,12 +7,10 @@ import picocli.CommandLine.ParseResult;
 /** The implementation of a command. */
 interface Action {
     /**
-     * Does it.
+     * Runs the command.
      *
-     * @throws UserError
-     *             with the line that is shown to the user
-     * @throws IOException
-     *             with a message that is shown as well
+     * @throws UserError with the one-line message for the user
+     * @throws IOException whose message is also shown to the user
      */
     void run(ParseResult arguments, Session session) throws IOException, InterruptedException;
 }

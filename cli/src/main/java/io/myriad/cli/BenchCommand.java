@@ -17,7 +17,10 @@ import io.myriad.cli.bench.Settings;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 
-/** {@code bench fill} and the others that load one server. The load comes from a process of its own, which has more memory and the services' libraries. */
+/**
+ * {@code bench fill} and the other load tests against one server. The load generator runs in a separate process, which
+ * has more memory and the services' libraries.
+ */
 final class BenchCommand implements Action {
     private final Load load;
 
@@ -44,7 +47,7 @@ final class BenchCommand implements Action {
         }
     }
 
-    /** What the user has said about the load, checked. */
+    /** Returns the validated load settings from the command line. */
     static Map<String, String> settings(Load load, ParseResult arguments) {
         Map<String, String> settings = new LinkedHashMap<>();
         for (LoadOption option : load.defaults().keySet()) {
@@ -60,7 +63,7 @@ final class BenchCommand implements Action {
         return settings;
     }
 
-    /** The real program that a flag is named after. */
+    /** Locates the upstream binary that a flag is named after. */
     static Path program(ParseResult arguments, String flag, Session session) {
         String name = flag.substring("--".length());
         Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
@@ -70,7 +73,7 @@ final class BenchCommand implements Action {
                         + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
     }
 
-    /** Runs the load to its end. */
+    /** Runs the load generator and waits for it to exit. */
     static void start(Load load, Map<String, String> settings, Session session, Undo undo)
             throws IOException, InterruptedException {
         List<String> command = session.java().get().ofLoad(session.terminal().interactive());
@@ -78,7 +81,7 @@ final class BenchCommand implements Action {
         settings.forEach((name, value) -> command.add(name + "=" + value));
         Process process = new ProcessBuilder(command).inheritIO().start();
         undo.add(() -> {
-            process.destroy(); // It removes what it has stored.
+            process.destroy(); // On SIGTERM the load generator deletes the objects that it created.
             process.waitFor();
         });
         int exitCode = process.waitFor();

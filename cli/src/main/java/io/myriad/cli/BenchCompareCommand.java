@@ -25,9 +25,12 @@ import io.myriad.cli.terminal.Terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** {@code bench compare}: starts the real programs, and a cluster beside them unless there is one, and removes both at the end. */
+/**
+ * {@code bench compare}: starts upstream's etcd and kube-apiserver, and a Myriad cluster unless one is given, and
+ * removes both at the end.
+ */
 final class BenchCompareCommand implements Action {
-    /** With fewer, services are started for a fast start, not for speed. */
+    /** With fewer nodes, the services' JVMs are tuned for startup time rather than throughput. */
     private static final String NODES = Integer.toString(JavaCommand.SMALL_CLUSTER_NODES + 1);
 
     @Override
@@ -42,7 +45,7 @@ final class BenchCompareCommand implements Action {
         Path apiserver = BenchCommand.program(arguments, Commands.KUBE_APISERVER, session);
         Optional<Path> cluster = Commands.file(arguments, Commands.KUBECONFIG);
         Progress progress = session.progress();
-        // A cluster of its own ends with its data. To remove them one by one would take minutes.
+        // A temporary cluster is deleted with its data; deleting the objects one by one would take minutes.
         settings.put(Settings.KEEP, Boolean.toString(cluster.isEmpty()));
         Path directory = Files.createTempDirectory("myriad-bench");
         try (Undo undo = new Undo()) {
@@ -61,7 +64,7 @@ final class BenchCompareCommand implements Action {
         }
     }
 
-    /** Those that are named, or all that need no further program. */
+    /** Returns the named loads or, by default, all that need no additional program. */
     private static List<Load> loads(ParseResult arguments) {
         List<String> names = arguments.matchedPositionalValue(0, List.of());
         List<Load> loads = names.isEmpty()
@@ -74,7 +77,9 @@ final class BenchCompareCommand implements Action {
         return loads;
     }
 
-    /** Creates a cluster that has only a store, an API server and the nodes that make it a large one; returns its kubeconfig. */
+    /**
+     * Creates a cluster with only a store, an API server and enough nodes to count as large. Returns its kubeconfig.
+     */
     private static Path create(Path directory, Session session, Undo undo) {
         Map<String, String> environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));

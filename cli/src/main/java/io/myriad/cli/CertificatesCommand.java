@@ -23,8 +23,8 @@ import io.myriad.cli.settings.Setting;
 import io.myriad.files.ControlCharacters;
 
 /**
- * {@code certificates DIR}: the certificates of a cluster whose services somebody else starts. What is there already
- * stays, in the directory or, in a pod, in the Secret.
+ * {@code certificates DIR}: generates the certificates for a cluster whose services are started externally. Existing
+ * files in the directory or, in a pod, in the Secret are preserved.
  */
 final class CertificatesCommand implements Action {
     private static final String SERVICE_ACCOUNT_VARIABLE = "MYRIAD_SERVICE_ACCOUNT";
@@ -66,7 +66,7 @@ final class CertificatesCommand implements Action {
                 + (secret.isPresent() ? "the Secret " + secretName : directory));
     }
 
-    /** The URL goes into kubeconfig files and JSON as it is. */
+    /** Validates the server URL, which is inserted into kubeconfig files and JSON without escaping. */
     private static String server(String url) {
         try {
             URI parsed = new URI(url);
@@ -75,7 +75,7 @@ final class CertificatesCommand implements Action {
                 return url;
             }
         } catch (URISyntaxException e) {
-            // The same complaint as for another scheme.
+            // Reported below, like an unsupported scheme.
         }
         throw new UserError(Commands.SERVER + ": '" + ControlCharacters.escape(url)
                 + "' is not valid: must be a URL, such as https://apiserver:6443");
@@ -88,7 +88,10 @@ final class CertificatesCommand implements Action {
         }
     }
 
-    /** The address of an endpoint. It is no name: pods find the API server there through the Service {@code kubernetes}. */
+    /**
+     * Returns the IP of an endpoint. A host name is not allowed, since it becomes an endpoint of the {@code kubernetes}
+     * Service.
+     */
     private static String address(String endpoint) {
         Matcher parts = ENDPOINT.matcher(endpoint);
         if (!parts.matches() || !Setting.LISTEN.accepts(parts.group(1))

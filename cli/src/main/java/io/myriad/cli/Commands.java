@@ -21,7 +21,8 @@ import io.myriad.cli.settings.Durations;
 import io.myriad.cli.settings.Setting;
 
 /**
- * The tree of commands and their flags. Built by code rather than from annotations, which takes a third of the time.
+ * The tree of commands and their flags. It is built programmatically, which takes a third of the time that annotations
+ * need.
  */
 final class Commands {
     static final String NAME = "--name";
@@ -45,7 +46,7 @@ final class Commands {
     static final String KUBECTL = "--kubectl";
     static final String KUBE_APISERVER = "--kube-apiserver";
 
-    /** What people type most, by command. */
+    /** The usage examples in the help, by command. */
     private static final Map<String, List<String>> EXAMPLES = Map.ofEntries(
             Map.entry("", List.of("myriad create cluster", "myriad status", "myriad delete cluster")),
             Map.entry("create cluster", List.of("myriad create cluster --nodes 100",
@@ -70,7 +71,7 @@ final class Commands {
 
     private Commands() {}
 
-    /** The whole command line. */
+    /** Builds the root command. */
     static CommandLine commandLine() {
         CommandSpec root = group("myriad", "A Kubernetes control plane for ten thousand nodes.");
         root.addSubcommand("create", with(group("create", "Create a cluster."), "cluster", create()));
@@ -112,10 +113,9 @@ final class Commands {
     }
 
     /**
-     * The command that words name, up to the first flag or argument.
+     * Resolves the subcommand named by the leading words, up to the first flag or argument.
      *
-     * @throws UserError
-     *             if there is none of this name
+     * @throws UserError if there is no such command
      */
     static CommandLine find(CommandLine root, List<String> words) {
         CommandLine command = root;
@@ -261,7 +261,7 @@ final class Commands {
                                 .auxiliaryTypes(String.class).index("0..*").arity("0..*")
                                 .description("only these loads, such as 'list' (all but 'kubectl')").build());
                 default -> {
-                    // It has the options of all.
+                    // compare accepts the options of all loads
                 }
             }
             bench.addSubcommand(load.key(), spec
@@ -355,7 +355,7 @@ final class Commands {
                 .description(description).build();
     }
 
-    /** The settings among the flags that were given. */
+    /** Returns the cluster settings that were given as flags. */
     static Map<Setting, String> settings(ParseResult arguments) {
         Map<Setting, String> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
@@ -366,7 +366,7 @@ final class Commands {
         return flags;
     }
 
-    /** The cluster that a command is about: the flag's, else the variable's, else the default. */
+    /** Returns the name of the target cluster: from the flag, else the environment variable, else the default. */
     static String clusterName(ParseResult arguments, Session session) {
         String flag = arguments.matchedOptionValue(NAME, "");
         if (!flag.isEmpty()) {
@@ -376,35 +376,35 @@ final class Commands {
         return variable.isEmpty() ? Setting.NAME.defaultValue() : Setting.NAME.check(variable, Setting.NAME.variable());
     }
 
-    /** The value of an option that names a file. */
+    /** Returns the value of an option that names a file. */
     static Optional<Path> file(ParseResult arguments, String option) {
         Path none = null;
         return Optional.ofNullable(arguments.matchedOptionValue(option, none));
     }
 
-    /** How long the user waits for what was started. */
+    /** Returns the value of {@code --wait}: how long to wait for the cluster to become ready. */
     static Duration waitLimit(ParseResult arguments) {
         String wait = Setting.WAIT.check(arguments.matchedOptionValue(Setting.WAIT.flag(), Setting.WAIT.defaultValue()),
                 Setting.WAIT.flag());
         return Durations.parse(wait).orElse(Duration.ZERO);
     }
 
-    /** The positional argument. */
+    /** Returns the positional argument. */
     static String argument(ParseResult arguments) {
         return arguments.matchedPositionalValue(0, "");
     }
 
-    /** Whether a flag without a value was given. */
+    /** Whether a boolean flag is set. */
     static boolean isSet(ParseResult arguments, String option) {
         return arguments.matchedOptionValue(option, false);
     }
 
-    /** How results are printed. */
+    /** Returns the output format. */
     static OutputFormat output(ParseResult arguments) {
         return arguments.matchedOptionValue(OUTPUT, OutputFormat.text);
     }
 
-    /** Formats of results; their names are what users write. */
+    /** The output formats. The constants' names are the values of {@code --output}. */
     enum OutputFormat {
         text, json
     }

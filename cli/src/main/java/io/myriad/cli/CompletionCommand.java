@@ -27,7 +27,9 @@ final class CompletionCommand implements Action {
         session.terminal().out().print(script);
     }
 
-    /** One {@code complete} line per command and option, with the condition that the commands before it have been written. */
+    /**
+     * Generates the fish script: one {@code complete} line per command and option, conditional on its parent commands.
+     */
     static String fish(CommandSpec root) {
         StringBuilder script = new StringBuilder("# fish completion for myriad\ncomplete -c myriad -f\n");
         for (Map.Entry<String, CommandLine> entry : root.subcommands().entrySet()) {

@@ -68,7 +68,7 @@ final class CreateCommand implements Action {
         }
     }
 
-    /** What would fail in the end must fail before anything has started. */
+    /** Checks that the kubeconfig can be updated, so that the command fails before it starts anything. */
     private static void check(Path kubeconfig) {
         try {
             new KubeconfigFile(kubeconfig).check();
@@ -80,11 +80,15 @@ final class CreateCommand implements Action {
         }
     }
 
-    /** The services read the cluster's copies of files, since the user's may be pipes; errors name the user's. */
+    /**
+     * Validates the services' configuration. They read the cluster's copies of the files, since the originals may be
+     * pipes; error messages name the originals.
+     */
     private static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
             throws IOException, InterruptedException {
         try {
-            // Rules that can match no pod are refused only here: a cluster that has stored them must still start.
+            // Rules that can never match are rejected only on creation: an existing cluster that has them must still
+            // start.
             Cluster strict = Files.exists(cluster.directory().behavior())
                     ? cluster.withDefault(ServiceKind.HOLLOW_NODES, new ExtraFlags.Flag("strict-behavior", "true"))
                     : cluster;
@@ -109,7 +113,7 @@ final class CreateCommand implements Action {
     }
 
     private static void rollBack(Lifecycle lifecycle) {
-        Thread.interrupted(); // Or it would be interrupted as well.
+        Thread.interrupted(); // Clear the interrupt, which would abort the cleanup too.
         try {
             lifecycle.deleteQuietly(Optional.empty());
         } catch (IOException e) {

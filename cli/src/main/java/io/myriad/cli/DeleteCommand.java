@@ -13,7 +13,7 @@ import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 
-/** {@code delete cluster}: processes, data and kubeconfig entries. */
+/** {@code delete cluster}: removes a cluster's processes, data and kubeconfig entries. */
 final class DeleteCommand implements Action {
 
     @Override
@@ -48,7 +48,7 @@ final class DeleteCommand implements Action {
             if (!clusters.exists(name)) {
                 throw unreadable;
             }
-            // An interrupted creation or deletion, or a damaged file: what is there goes all the same.
+            // After an interrupted creation or deletion, or with a corrupt state file, delete whatever exists.
             session.progress().step("Deleting the remains of cluster \"" + name + "\"", step -> {
                 clusters.discard(name);
                 return "";

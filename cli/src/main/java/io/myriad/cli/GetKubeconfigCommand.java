@@ -10,7 +10,7 @@ import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
 
-/** {@code get kubeconfig}: the administrator's, complete in itself. */
+/** {@code get kubeconfig}: prints the administrator's self-contained kubeconfig. */
 final class GetKubeconfigCommand implements Action {
 
     @Override

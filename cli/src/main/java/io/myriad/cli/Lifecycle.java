@@ -48,12 +48,12 @@ import io.myriad.files.FileErrors;
  * issued while the services start.
  */
 final class Lifecycle {
-    /** A service gets this long to end by itself; the store needs it most, to write its snapshot. */
+    /** The grace period for a service to shut down. The store needs the longest, to write its snapshot. */
     static final Duration STOP_GRACE = Duration.ofSeconds(20);
-    /** After this nobody believes any more that an API server will be ready, unless the user is more patient. */
+    /** The timeout for an API server to become ready, unless {@code --wait} is longer. */
     private static final Duration API_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
-    /** The pause after a poll is so many times as long as the poll. */
+    /** The pause after a poll, as a multiple of the poll's duration. */
     private static final int POLL_SHARE = 4;
     private static final int LOG_TAIL_LINES = 15;
 
@@ -62,7 +62,7 @@ final class Lifecycle {
     private final Cluster cluster;
     private final Supervisor supervisor;
     private ClusterState state;
-    /** The making of the user's certificate; done where there is none. */
+    /** The background task that issues the user's certificate; already complete if none is needed. */
     private volatile FutureTask<@Nullable Void> user = done();
 
     Lifecycle(Session session, ClusterState state) {
@@ -84,9 +84,10 @@ final class Lifecycle {
     }
 
     /**
-     * Starts everything and merges the kubeconfig; returns when the API server and, within the limit, all nodes are ready.
+     * Starts all processes and merges the kubeconfig. Returns when the API server and, within the limit, all nodes are
+     * ready.
      *
-     * @param moved whether the cluster's data may name another address of the API server for joining nodes
+     * @param moved whether the stored {@code cluster-info} may have an outdated API server address for joining nodes
      */
     void start(Duration waitLimit, boolean moved) throws IOException, InterruptedException {
         int exits = supervisor.exits().size();
@@ -98,7 +99,7 @@ final class Lifecycle {
                 return "";
             } finally {
                 if (!started) {
-                    Thread.interrupted(); // Or this would be interrupted as well.
+                    Thread.interrupted(); // Clear the interrupt, which would abort the cleanup too.
                     supervisor.stop(cluster.stopOrder(), Duration.ZERO);
                 }
             }
@@ -106,13 +107,13 @@ final class Lifecycle {
         awaitReady(exits, waitLimit);
     }
 
-    /** Goes on with a start that was interrupted, or took too long. */
+    /** Resumes a start that was interrupted or timed out. */
     void resume(Duration waitLimit) throws IOException, InterruptedException {
         issueUser();
         awaitReady(supervisor.exits().size(), waitLimit);
     }
 
-    /** Whether all services say that they are ready. */
+    /** Whether all services report that they are ready. */
     boolean isReady() {
         return cluster.components()
                 .allMatch(component -> new Management(cluster.port(component, Port.MANAGEMENT)).isReady());
@@ -147,7 +148,8 @@ final class Lifecycle {
     private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
         awaitApi(exits, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT);
         awaitUser();
-        // While the nodes come up; not earlier, for a cluster that does not start must not have changed the current context.
+        // Merge while the nodes start, but no earlier: a cluster that fails to start must not change the current
+        // context.
         mergeContext();
         if (waitLimit.isPositive()) {
             awaitReplicas(exits, waitLimit);
@@ -155,7 +157,10 @@ final class Lifecycle {
         }
     }
 
-    /** That kubectl cannot be told is no reason to take a cluster away that works. */
+    /**
+     * Merges the cluster's context into the user's kubeconfig. A failure is only reported, since the cluster itself
+     * works.
+     */
     private void mergeContext() throws IOException {
         String own = Files.readString(cluster.directory().pki().kubeconfig(Pki.Identity.ADMIN));
         try {
@@ -190,7 +195,7 @@ final class Lifecycle {
     private void awaitApi(int exits, Duration limit) throws IOException, InterruptedException {
         progress.step("Starting " + summary(), step -> {
             if (cluster.size().inOneProcess()) {
-                // A look at a file: asking a process that is just starting takes from what it needs to start.
+                // Poll a file first: HTTP requests would slow down a process that is still starting.
                 awaitApplied(limit, exits);
             }
             await(limit, exits, cluster.components(ServiceKind.APISERVER).toList());
@@ -231,7 +236,7 @@ final class Lifecycle {
             try {
                 ready = NodeCount.of(client).ready();
             } catch (StatusException | TransportException unanswered) {
-                // A busy API server answers late, or closes connections whose handshake takes long.
+                // A busy API server responds late, or closes connections with a slow handshake.
                 problem = " (" + unanswered.getMessage() + ")";
             }
             if (ready >= wanted) {
@@ -248,13 +253,13 @@ final class Lifecycle {
         }
     }
 
-    /** Asking must not take the processor from those who are to answer. */
+    /** Pauses in proportion to the poll's duration, so that polling leaves the CPU to the starting services. */
     private static void pauseAfterPoll(long startNanos) throws InterruptedException {
         long pauseNanos = (System.nanoTime() - startNanos) * POLL_SHARE;
         Thread.sleep(Duration.ofNanos(Math.max(POLL_INTERVAL.toNanos(), pauseNanos)));
     }
 
-    /** Waits until services say that they are ready; a process that ends meanwhile ends the wait. */
+    /** Waits until the services are ready. Fails early if a process exits. */
     private void await(Duration limit, int exits, List<Component> components)
             throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
@@ -295,7 +300,7 @@ final class Lifecycle {
                 .collect(Collectors.joining("", "\nLast lines of " + process + ".log:", ""));
     }
 
-    /** Stops all processes, those that depend on others first. */
+    /** Stops all processes in reverse dependency order. */
     void stop(Duration grace) throws IOException, InterruptedException {
         progress.step("Stopping processes", step -> {
             supervisor.stop(cluster.stopOrder(), grace);
@@ -303,7 +308,7 @@ final class Lifecycle {
         });
     }
 
-    /** Removes processes, data and kubeconfig entries, whatever state the cluster is in. */
+    /** Removes processes, data and kubeconfig entries, regardless of the cluster's state. */
     void delete(Optional<Path> otherKubeconfig) throws IOException, InterruptedException {
         progress.step("Deleting cluster \"" + cluster.name() + "\"", step -> {
             deleteQuietly(otherKubeconfig);
@@ -311,27 +316,27 @@ final class Lifecycle {
         });
     }
 
-    /** The same without a word. */
+    /** Deletes the cluster without progress output. */
     void deleteQuietly(Optional<Path> otherKubeconfig) throws IOException {
         try {
-            // Or it would write into what is being deleted.
+            // Wait for the certificate task, which would otherwise write into the deleted directory.
             user.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException notMade) {
-            // So much the better.
+            // The certificate is no longer needed.
         }
-        // Nothing is kept, so nothing needs to be written down by those who are stopped.
+        // No grace period: the data is deleted anyway.
         supervisor.stop(cluster.stopOrder(), Duration.ZERO);
         session.clusters().delete(cluster.name());
-        Thread.interrupted(); // Nobody would look for the rest, once the directory is gone.
+        Thread.interrupted(); // Finish despite an interrupt: without the directory, no command would clean up the kubeconfig.
         removeContext(session, state.kubeconfig(), cluster.contextName());
         if (otherKubeconfig.isPresent()) {
             removeContext(session, otherKubeconfig.get().toAbsolutePath(), cluster.contextName());
         }
     }
 
-    /** Removes the entries of a cluster from a kubeconfig; where that is not possible, the user is told what is left to do. */
+    /** Removes a cluster's entries from a kubeconfig. If that fails, prints how to remove them manually. */
     static void removeContext(Session session, Path kubeconfig, String context) {
         String reason;
         try {
@@ -348,21 +353,22 @@ final class Lifecycle {
                         + "; kubectl config delete-cluster " + context + "; kubectl config delete-user " + context);
     }
 
-    /** Restarts one service and waits until it is ready again, if the limit is not zero. */
+    /** Restarts one service and, unless the limit is zero, waits until it is ready again. */
     void restart(Component component, boolean gracefully, Duration waitLimit) throws IOException, InterruptedException {
         ProcessSpec process = cluster.process(component);
         boolean alone = process.components().size() == 1;
         JavaCommand java = session.java().get();
-        // A process keeps the build that it was started from.
+        // A running process keeps using the build that it was started from.
         boolean newBuild = !supervisor.isDefinedWith(process.name(), java.flagsFile());
         boolean whole = alone || !gracefully || newBuild;
-        // All of the process, which applies every change of its arguments.
+        // Check all services of the process, since it applies every change to its arguments.
         ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
         progress.step(title, step -> {
-            // The user may have edited the flags in the state. Otherwise edits of the command stay, such as a debugger's.
+            // Redefine the process only for a new build or edited flags, so that manual edits of its command, such as a
+            // debugger's, survive.
             if (newBuild || whole && supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
                 AllInOneArguments.write(state);
                 supervisor.define(process.name(), java.of(process, cluster.size()));
@@ -387,7 +393,7 @@ final class Lifecycle {
         });
     }
 
-    /** Waits until the all-in-one process runs what its arguments say. */
+    /** Waits until the all-in-one process has applied the current generation of its arguments. */
     private void awaitApplied(Duration limit, int exits) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         while (AllInOneArguments.appliedGeneration(cluster.directory()) < state.generation()) {
@@ -409,7 +415,7 @@ final class Lifecycle {
         Cluster resized = session.clusters().resized(cluster, cluster.size().withNodes(nodes), session.random());
         ServiceCheck.run(session, resized, resized.components().map(Component::kind)
                 .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
-        // Also with the same number, the restart registers nodes again that were deleted.
+        // Restart even if the number is unchanged, which registers deleted nodes again.
         ClusterState changed = resized.components(ServiceKind.HOLLOW_NODES).findFirst().map(state::withRestart)
                 .orElse(state).with(resized);
         changed.write();
@@ -428,7 +434,7 @@ final class Lifecycle {
         }
     }
 
-    /** Makes the hollow nodes' service run with the number of nodes that the cluster has now, or not at all. */
+    /** Runs the simulated nodes' service with the cluster's current number of nodes, or stops it for zero. */
     private void runNodes(ClusterSize before) throws IOException, InterruptedException {
         Optional<Component> component = cluster.components(ServiceKind.HOLLOW_NODES).findFirst();
         progress.step("Scaling from " + nodes(before.nodes()) + " to " + nodes(cluster.size().nodes()), step -> {
@@ -449,7 +455,7 @@ final class Lifecycle {
         });
     }
 
-    /** Nobody plays these nodes any more; as with a machine that was switched off for good, its administrator removes it. */
+    /** Deletes the Nodes that are no longer simulated, as an administrator would after decommissioning machines. */
     private void deleteNodesFrom(int first) throws IOException, InterruptedException {
         try (ApiClient client = AdminClients.of(cluster)) {
             List<String> gone = NodeCount.names(client).stream().filter(name -> isBeyond(name, first)).toList();
@@ -485,7 +491,7 @@ final class Lifecycle {
         }
     }
 
-    /** What is started, in words: "store, API server, controllers, scheduler and 10 nodes". */
+    /** Describes the cluster, such as "store, API server, controllers, scheduler and 10 nodes". */
     private String summary() {
         ClusterSize size = cluster.size();
         List<String> parts = new ArrayList<>();

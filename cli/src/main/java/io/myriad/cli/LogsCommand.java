@@ -15,7 +15,10 @@ import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
 import io.myriad.cli.cluster.Component;
 
-/** {@code logs COMPONENT}: the log of a service and of its supervisor, also if it shares a process with others. */
+/**
+ * {@code logs COMPONENT}: prints the log lines of a service and its supervisor, even if it shares a process with other
+ * services.
+ */
 final class LogsCommand implements Action {
     private static final String SUPERVISOR = "supervisor";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -47,7 +50,7 @@ final class LogsCommand implements Action {
         while (arguments.matchedOptionValue(Commands.FOLLOW, false) && !out.checkError()) {
             Thread.sleep(POLL_INTERVAL);
             long size = Files.exists(log) ? Files.size(log) : 0;
-            // Smaller than before: the supervisor has emptied it.
+            // The file has shrunk: the supervisor truncated it.
             position = size < position ? 0 : position;
             if (size > position) {
                 position = print(log, position, filter, out);
@@ -55,7 +58,7 @@ final class LogsCommand implements Action {
         }
     }
 
-    /** Prints the complete lines from a position on and returns the position behind them. */
+    /** Prints the complete lines from a position, and returns the position after them. */
     private static long print(Path log, long position, Predicate<String> filter, PrintStream out) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             byte[] buffer = new byte[BUFFER_BYTES];
@@ -76,7 +79,7 @@ final class LogsCommand implements Action {
                     }
                 }
                 if (lineStart == 0 && length == buffer.length) {
-                    // A line longer than the buffer comes out in pieces.
+                    // A line longer than the buffer is printed in parts.
                     printLine(buffer, 0, length, filter, out);
                     lineStart = length;
                 }
@@ -95,8 +98,8 @@ final class LogsCommand implements Action {
     }
 
     /**
-     * Passes the lines of one service and of the supervisor, and what follows them without a time of its own, such as a stack trace. A line is
-     * {@code TIME LEVEL SERVICE MESSAGE}.
+     * Accepts the lines of one service and of the supervisor, and their continuation lines without a timestamp, such as
+     * stack traces. The line format is {@code TIME LEVEL SERVICE MESSAGE}.
      */
     static final class ServiceFilter implements Predicate<String> {
         private final String service;

@@ -18,9 +18,9 @@ import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 
-/** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; {@code bench} has more. */
+/** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; {@code bench} has additional ones. */
 public final class Myriad {
-    /** What shells report of a program that Ctrl-C has ended. */
+    /** The conventional exit code after Ctrl-C. */
     private static final int INTERRUPTED = 130;
 
     private Myriad() {}
@@ -50,7 +50,7 @@ public final class Myriad {
         System.setProperty("io.netty.leakDetection.level", "disabled");
     }
 
-    /** On Ctrl-C the command is interrupted as any thread is, and has time to take back what it has begun. */
+    /** On Ctrl-C, interrupts the command's thread and waits for it to clean up. */
     static void interrupt(Thread command, CountDownLatch ended) {
         try {
             if (ended.getCount() > 0) {
@@ -109,7 +109,7 @@ public final class Myriad {
 
     private static int failed(Session session, String message, Exception cause) {
         if (isInterruption(cause)) {
-            return INTERRUPTED; // Whoever did it knows.
+            return INTERRUPTED; // The user interrupted the command, so no message is needed.
         }
         session.terminal().err().println("myriad: " + ControlCharacters.escapeWithinLines(message));
         if (session.environment().containsKey("MYRIAD_DEBUG")) {

@@ -11,15 +11,16 @@ import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.Ports;
 
 /**
- * {@code prepare-test DIR}, for the exported {@code kube-apiserver} only: writes what controllers and simulated nodes need
- * beyond a test's flags, {@code pki}, {@code objects.jsonl} and {@code storage.jsonl}, and prints a free port for the kubelets.
+ * {@code prepare-test DIR}, used only by the exported {@code kube-apiserver}: writes the files that controllers and
+ * simulated nodes need in addition to a test's flags ({@code pki}, {@code objects.jsonl} and {@code storage.jsonl}),
+ * and prints a free port for the kubelet API.
  */
 final class PrepareTestCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         Path directory = Path.of(Commands.argument(arguments));
-        // Its kubeconfig files are not used: the test's API server has another authority.
+        // The generated kubeconfig files are unused, since the test's API server has another CA.
         new Pki(directory.resolve("pki"))
                 .ensureServices(new Pki.Request(List.of(), List.of(), "https://localhost", "test"), session.clock());
         BootstrapObjects.writeKubeletAccess(directory.resolve("objects.jsonl"));

@@ -1,6 +1,6 @@
 package io.myriad.cli;
 
-/** A program that the command has run for the user has failed, and has said why. The command ends with its exit code. */
+/** Thrown if a child process has failed and has already printed its error. The command exits with the same code. */
 final class ProgramFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -31,7 +31,7 @@ final class RestartCommand implements Action {
         }
     }
 
-    /** The component of a name. */
+    /** Returns the named component, or fails with the list of valid names. */
     static Component component(Cluster cluster, String componentName) {
         return cluster.component(componentName).orElseThrow(
                 () -> new UserError("cluster '" + cluster.name() + "' has no service '" + componentName + "'; it has: "

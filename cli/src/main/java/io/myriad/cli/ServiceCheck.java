@@ -15,8 +15,8 @@ import io.myriad.cli.error.UserError;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Validates what the user has configured for services, before anything is stopped or started. Only the services understand
- * their flags and files, so a process with their code does it.
+ * Validates the user's service configuration before anything is stopped or started. Only the services can parse their
+ * flags and files, so the check runs in a process with their code.
  */
 final class ServiceCheck {
     private static final String MAIN_CLASS = "io.myriad.allinone.ConfigurationCheck";
@@ -24,11 +24,10 @@ final class ServiceCheck {
     private ServiceCheck() {}
 
     /**
-     * Checks these services, whether the cluster has instances of them or not. Costs nothing for those that have no files or
-     * flags of the user's.
+     * Validates these services, even if the cluster has no instance of them. Services without user-supplied files or
+     * flags are skipped.
      *
-     * @throws UserError
-     *             naming the service, the flag or file, and the cause
+     * @throws UserError naming the service, the flag or file, and the cause
      */
     static void run(Session session, Cluster cluster, Stream<ServiceKind> services)
             throws IOException, InterruptedException {

@@ -26,7 +26,8 @@ final class ServiceFlagOptions {
                     .paramLabel("NAME=VALUE")
                     .description("a flag for the service " + service
                             + "; can be repeated. Files that it names are copied into the cluster")
-                    // The next word is the value even if this command has an option of that name, such as --controllers.
+                    // Always consume the next word as the value, even if it is an option of this command, such as
+                    // --controllers.
                     .parameterConsumer((words, option, spec) -> {
                         if (words.isEmpty()) {
                             throw new MissingParameterException(spec.commandLine(), option,
@@ -40,7 +41,7 @@ final class ServiceFlagOptions {
         }
     }
 
-    /** The flags that were given. */
+    /** Returns the service flags from the command line. */
     static ExtraFlags read(ParseResult arguments) {
         ExtraFlags flags = ExtraFlags.NONE;
         for (String service : ExtraFlags.SERVICES) {

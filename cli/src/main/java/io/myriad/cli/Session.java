@@ -20,21 +20,16 @@ import io.myriad.cli.terminal.Terminal;
 /**
  * The environment of one run of the command.
  *
- * @param terminal
- *            where it writes
- * @param environment
- *            the environment's variables
- * @param java
- *            how services are started; asked only by those who start some
- * @param clock
- *            the time
- * @param random
- *            where choices come from
+ * @param terminal the output streams
+ * @param environment the environment variables
+ * @param java supplies the JVM command for services; evaluated only by commands that start one
+ * @param clock the wall clock
+ * @param random the source of randomness
  */
 record Session(Terminal terminal, Map<String, String> environment, Supplier<JavaCommand> java, InstantSource clock,
         RandomGenerator random) {
 
-    /** The session of this process. */
+    /** Returns the session of this process. */
     static Session ofProcess() {
         return new Session(Terminal.ofProcess(System.getenv()), System.getenv(), JavaCommand::ofThisProcess,
                 InstantSource.system(), new SecureRandom());
@@ -48,18 +43,18 @@ record Session(Terminal terminal, Map<String, String> environment, Supplier<Java
         return new Progress(terminal);
     }
 
-    /** Whether the user's shell finds a program. */
+    /** Whether a program is on the {@code PATH}. */
     boolean isOnPath(String program) {
         return findOnPath(program).isPresent();
     }
 
-    /** The program that the user's shell finds. */
+    /** Finds a program on the {@code PATH}. */
     Optional<Path> findOnPath(String program) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, program)).filter(Files::isExecutable).findFirst();
     }
 
-    /** The user's kubeconfig file. */
+    /** Returns the path of the user's kubeconfig file. */
     Path kubeconfig(Optional<Path> flag) {
         return KubeconfigFile.choose(flag, environment);
     }

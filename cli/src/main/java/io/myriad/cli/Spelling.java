@@ -3,14 +3,17 @@ package io.myriad.cli;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** Finds what a mistyped word was meant to be. */
+/** Suggests corrections for mistyped words. */
 final class Spelling {
-    /** Wrong, missing, additional or exchanged letters that still count as the same word. */
+    /** Maximum edit distance: substitutions, deletions, insertions and transpositions. */
     private static final int MAX_SLIPS = 2;
 
     private Spelling() {}
 
-    /** A question that ends an error message, such as {@code ; did you mean 'create'?}; empty if nothing known is similar. */
+    /**
+     * Returns a suffix for an error message, such as {@code ; did you mean 'create'?}; empty if no known word is
+     * similar.
+     */
     static String question(String typed, Collection<String> known) {
         return known.stream().filter(word -> isSimilar(typed, word))
                 .min(Comparator.comparingInt(word -> slips(typed, word)))

@@ -34,7 +34,7 @@ final class StartCommand implements Action {
                 return;
             }
             if (supervisor.isAnythingAlive()) {
-                // Somebody has interrupted 'stop'.
+                // An earlier 'stop' was interrupted.
                 lifecycle.stop(Lifecycle.STOP_GRACE);
             }
             LocalAddress.require(state.cluster().listen());

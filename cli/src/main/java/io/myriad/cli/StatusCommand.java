@@ -33,9 +33,9 @@ final class StatusCommand implements Action {
     private static final int EXITS_SHOWN = 5;
 
     /**
-     * One service of the cluster, as it is now.
+     * The current status of one service.
      *
-     * @param problem why it is not ready; empty if it is, or if it does not run
+     * @param problem why it is not ready; empty if it is ready or not running
      */
     private record ServiceStatus(Component component, String process, boolean running, Optional<String> problem,
             String leader, long pid, OptionalLong residentBytes) {
@@ -80,7 +80,10 @@ final class StatusCommand implements Action {
         }
     }
 
-    /** Whether an instance leads: by the gauge that upstream's programs have as well; where there is one only, there is nothing to lead. */
+    /**
+     * Returns whether an instance is the leader, according to upstream's leader gauge; "-" for a single instance or a
+     * service without a leader.
+     */
     private static String leader(Component component, Management management) {
         Optional<String> gauge = switch (component.kind()) {
             case STORE -> Optional.of("etcd_server_is_leader");

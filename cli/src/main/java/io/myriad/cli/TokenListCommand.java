@@ -48,7 +48,7 @@ final class TokenListCommand implements Action {
         return now.isBefore(end) ? Durations.age(Duration.between(now, end)) : "expired";
     }
 
-    /** The time as the API writes it. */
+    /** Returns the current time truncated to seconds, like API timestamps. */
     static Instant seconds(Session session) {
         return session.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }

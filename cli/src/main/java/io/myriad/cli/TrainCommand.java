@@ -22,18 +22,19 @@ import io.myriad.control.client.ApiRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * {@code train DIR}, for {@code ./myriad} only: a cluster's whole life in a directory of its own, run by JVMs that record which classes they load and which methods run
- * often, and write that down as a cache when they end. What happens here is what starts fast later, and what the second compiler knows from the start. So the
- * cluster is just large enough to get the whole JVM, and runs as many pods as it takes to find out what is hot.
+ * {@code train DIR}, used only by {@code ./myriad}: the training run for the JVM's ahead-of-time cache. It takes a
+ * temporary cluster through its whole lifecycle, in JVMs that record loaded classes and method profiles and write the
+ * cache on exit. Only code that runs here starts fast later and is known to the C2 compiler, so the cluster is just
+ * large enough to use C2, and runs enough pods to reveal the hot methods.
  */
 final class TrainCommand implements Action {
     private static final String NAME = "training";
-    /** Writing the cache is part of the JVM's end, and takes a slow machine long. */
+    /** The JVM writes the cache on exit, which takes long on a slow machine. */
     private static final Duration CACHE_LIMIT = Duration.ofMinutes(5);
     private static final Duration PODS_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
-    /** How many pods run; tests need no services that are fast from the start. */
+    /** Overrides the number of training pods, for tests that need no warm profiles. */
     private static final String PODS_VARIABLE = "MYRIAD_TRAINING_PODS";
     private static final String PODS = "1000";
     private static final int NODES = JavaCommand.SMALL_CLUSTER_NODES + 1;
@@ -61,7 +62,7 @@ final class TrainCommand implements Action {
         }
     }
 
-    /** Has every service do its daily work. That the pods do not run in time is no reason to do without a cache. */
+    /** Runs a typical workload through every service. If the pods do not start in time, the cache is still written. */
     private static void runPods(ApiClient client, String pods) throws IOException, InterruptedException {
         try (InputStream deployment = TrainCommand.class.getResourceAsStream("training-deployment.json")) {
             if (deployment == null) {

@@ -7,9 +7,9 @@ import java.util.Deque;
 import io.myriad.cli.error.UserError;
 import io.myriad.files.FileErrors;
 
-/** What has to be undone however the command ends, also when it is interrupted: the last first, and each once. */
+/** Cleanup steps that run however the command ends, including on interrupt: in reverse order, and each once. */
 final class Undo implements AutoCloseable {
-    /** Undoes something. */
+    /** A cleanup step. */
     interface Step {
         void run() throws IOException, InterruptedException;
     }
@@ -22,7 +22,7 @@ final class Undo implements AutoCloseable {
 
     @Override
     public void close() {
-        Thread.interrupted(); // Or the steps would be interrupted as well.
+        Thread.interrupted(); // Clear the interrupt, which would abort the steps too.
         while (!steps.isEmpty()) {
             try {
                 steps.pop().run();

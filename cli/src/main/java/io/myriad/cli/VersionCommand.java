@@ -4,7 +4,7 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code version}. */
 final class VersionCommand implements Action {
-    /** The version of Kubernetes whose API the servers speak. */
+    /** The Kubernetes version whose API the servers implement. */
     private static final String KUBERNETES_VERSION = "v1.37";
 
     @Override

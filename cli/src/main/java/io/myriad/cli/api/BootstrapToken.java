@@ -17,21 +17,15 @@ import tools.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * What a node shows the API server, and the API server the node, before the node has a certificate. Kept as a Secret in
- * the form of kubeadm.
+ * A bootstrap token, with which a joining node and the API server authenticate each other before the node has a
+ * certificate. It is stored as a Secret in kubeadm's format.
  *
- * @param id
- *            its public part, six characters
- * @param secret
- *            its secret part, sixteen characters
- * @param expiration
- *            when it ends; empty: never
- * @param usages
- *            what it is good for
- * @param groups
- *            the groups of who uses it
- * @param description
- *            what it is there for, or empty
+ * @param id the public token ID, six characters
+ * @param secret the token secret, sixteen characters
+ * @param expiration its expiration time; empty if it never expires
+ * @param usages its allowed usages
+ * @param groups the extra groups that it authenticates as
+ * @param description its description, or empty
  */
 public record BootstrapToken(String id, String secret, Optional<Instant> expiration, List<String> usages,
         List<String> groups, String description) {
@@ -44,7 +38,7 @@ public record BootstrapToken(String id, String secret, Optional<Instant> expirat
     /** The group that the roles for joining nodes are bound to. */
     private static final String NODES = "system:bootstrappers:kubeadm:default-node-token";
 
-    /** A new token with which nodes join. */
+    /** Generates a token for joining nodes. */
     static BootstrapToken forNodes(Optional<Instant> expiration, RandomGenerator random) {
         return new BootstrapToken(characters(random, ID_LENGTH), characters(random, SECRET_LENGTH), expiration,
                 List.of("authentication", "signing"), List.of(NODES), "");
@@ -55,23 +49,23 @@ public record BootstrapToken(String id, String secret, Optional<Instant> expirat
                 .collect(Collectors.joining());
     }
 
-    /** The id in a token or an id; empty if the text is neither. */
+    /** Extracts the token ID from a full token or an ID; empty if the text is neither. */
     public static Optional<String> id(String text) {
         Matcher matcher = TOKEN.matcher(text);
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** The whole token, as {@code kubeadm join --token} takes it. */
+    /** Returns the full token, as used by {@code kubeadm join --token}. */
     public String token() {
         return id + "." + secret;
     }
 
-    /** The name of the Secret of a token. */
+    /** Returns the name of a token's Secret. */
     static String secretName(String id) {
         return "bootstrap-token-" + id;
     }
 
-    /** The Secret that the API server knows it by. */
+    /** Returns the Secret that stores this token. */
     Map<String, Object> toSecret() {
         Map<String, String> data = new LinkedHashMap<>();
         data.put("token-id", id);
@@ -84,7 +78,7 @@ public record BootstrapToken(String id, String secret, Optional<Instant> expirat
                 Map.of("name", secretName(id), "namespace", "kube-system"), "data", data);
     }
 
-    /** The token in a Secret; empty if there is none in it. */
+    /** Reads a token from a Secret; empty if it holds none. */
     static Optional<BootstrapToken> ofSecret(JsonNode secret) {
         Map<String, String> data = new LinkedHashMap<>();
         secret.path("data").forEachEntry(

@@ -16,22 +16,20 @@ import io.myriad.control.client.ApiRequest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** The bootstrap tokens of a cluster. */
+/** Creates, lists and deletes the bootstrap tokens of a cluster. */
 public final class BootstrapTokens {
     private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
 
     private final ApiClient client;
 
-    /** The tokens of the cluster that a client is for. */
     public BootstrapTokens(ApiClient client) {
         this.client = client;
     }
 
     /**
-     * Creates a token with which nodes join.
+     * Creates a token for joining nodes.
      *
-     * @param expiration
-     *            when it ends; empty: never
+     * @param expiration its expiration time; empty if it never expires
      */
     public BootstrapToken create(Optional<Instant> expiration, RandomGenerator random) {
         while (true) {
@@ -41,14 +39,14 @@ public final class BootstrapTokens {
                         Json.of(token.toSecret()).getBytes(UTF_8)));
                 return token;
             } catch (StatusException e) {
-                if (e.status().code() != HttpURLConnection.HTTP_CONFLICT) { // Another token has this id.
+                if (e.status().code() != HttpURLConnection.HTTP_CONFLICT) { // on an ID collision, retry with a new token
                     throw e;
                 }
             }
         }
     }
 
-    /** All tokens. */
+    /** Returns all tokens. */
     public List<BootstrapToken> list() {
         JsonNode secrets = client.send(ApiRequest.of("GET", SECRETS)
                 .withQuery("fieldSelector=type%3D" + BootstrapToken.SECRET_TYPE)).tree();
@@ -59,8 +57,7 @@ public final class BootstrapTokens {
     /**
      * Deletes a token.
      *
-     * @throws UserError
-     *             if there is none with this id
+     * @throws UserError if there is none with this ID
      */
     public void delete(String id) {
         try {

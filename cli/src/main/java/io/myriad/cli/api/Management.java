@@ -19,23 +19,22 @@ import org.yaml.snakeyaml.error.YAMLException;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A service's actuator, plain HTTP on the loopback interface. */
+/** A client for a service's Actuator, over plain HTTP on the loopback interface. */
 public final class Management {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final int port;
 
-    /** The actuator on a port. */
     public Management(int port) {
         this.port = port;
     }
 
-    /** Whether the service says that it is ready; a service that does not answer is not. */
+    /** Whether the service reports that it is ready. A service that does not respond is not. */
     public boolean isReady() {
-        return problem(health -> "").isEmpty(); // Asked often while services start, so nothing is read.
+        return problem(health -> "").isEmpty(); // Polled frequently during startup, so the body is not parsed.
     }
 
-    /** Why the service is not ready, in its own words; empty if it is. */
+    /** Returns the service's reason for not being ready, or empty if it is ready. */
     public Optional<String> problem() {
         return problem(Management::describe);
     }
@@ -55,10 +54,10 @@ public final class Management {
         }
     }
 
-    /** Details of the parts that are not up, such as {@code leader: none}. */
+    /** Returns the details of the health components that are not UP, such as {@code leader: none}. */
     private static String describe(String text) {
         try {
-            Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text); // JSON is YAML
+            Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text); // JSON is a subset of YAML
             String details = map(map(root).get("components")).values().stream()
                     .filter(part -> !"UP".equals(map(part).get("status")))
                     .flatMap(part -> map(map(part).get("details")).entrySet().stream())
@@ -73,7 +72,7 @@ public final class Management {
         return value instanceof Map<?, ?> map ? map : Map.of();
     }
 
-    /** Whether a gauge with this name has the value 1 in any of its series; what cannot be read is not so. */
+    /** Whether any series of the named gauge has the value 1. Returns false if the metrics cannot be read. */
     public boolean isGaugeSet(String name) {
         try {
             HttpURLConnection connection = open("/actuator/prometheus");

@@ -12,27 +12,19 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 
 /**
- * How many nodes there are and how many are ready. The server sends a table, a twentieth of the nodes themselves: a short-lived process would take seconds to read ten
- * thousand of those. All of it is one answer, so it is of one moment, and no page of it can expire.
+ * The number of nodes and of ready nodes. They are read as a Table, a twentieth of the size of the Node objects, which
+ * would take a short-lived process seconds to decode for 10,000 nodes. The list is unpaginated, so it is consistent and
+ * no continue token can expire.
  *
- * @param total
- *            all nodes
- * @param ready
- *            those whose condition Ready is true
+ * @param total the number of nodes
+ * @param ready the number whose Ready condition is true
  */
 public record NodeCount(int total, int ready) {
     private static final ApiRequest TABLE = ApiRequest.of("GET", "/api/v1/nodes").withQuery("includeObject=None")
             .withAccept(ApiRequest.JSON + ";as=Table;v=v1;g=meta.k8s.io");
     private static final JsonFactory JSON = new JsonFactory();
 
-    /**
-     * One node.
-     *
-     * @param name
-     *            its name
-     * @param ready
-     *            whether its condition Ready is true
-     */
+    /** The name and readiness of a node. */
     public record NodeSummary(String name, boolean ready) {}
 
     /** Counts the nodes. */
@@ -41,18 +33,21 @@ public record NodeCount(int total, int ready) {
         return new NodeCount(nodes.size(), (int) nodes.stream().filter(NodeSummary::ready).count());
     }
 
-    /** The names of all nodes. */
+    /** Returns the names of all nodes. */
     public static List<String> names(ApiClient client) {
         return read(client.send(TABLE).body()).stream().map(NodeSummary::name).toList();
     }
 
-    /** The nodes of a table, whose first columns are the name and the status, such as {@code Ready,SchedulingDisabled}. */
+    /**
+     * Parses a Table of nodes, whose first two columns are the name and the status, such as
+     * {@code Ready,SchedulingDisabled}.
+     */
     static List<NodeSummary> read(byte[] body) {
         List<NodeSummary> nodes = new ArrayList<>();
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), body)) {
             for (JsonToken next = parser.nextToken(); next != null; next = parser.nextToken()) {
                 if (next == JsonToken.PROPERTY_NAME && parser.currentName().equals("cells")) {
-                    parser.nextToken(); // The array begins.
+                    parser.nextToken(); // Skip the start of the array.
                     String name = parser.nextStringValue();
                     String status = parser.nextStringValue();
                     nodes.add(new NodeSummary(name, status.equals("Ready") || status.startsWith("Ready,")));

@@ -23,8 +23,8 @@ import io.myriad.certificates.Pem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A directory of small files that is kept as a Secret of the host cluster, a key per file. Keys have no slash:
- * {@code etcd/ca.crt} is the key {@code etcd_ca.crt}.
+ * A directory of small files that is stored in a Secret of the host cluster, with one key per file. Keys cannot contain
+ * slashes, so {@code etcd/ca.crt} becomes {@code etcd_ca.crt}.
  */
 public final class SecretFiles {
     private static final int RETRIES_MAX = 3;
@@ -40,7 +40,7 @@ public final class SecretFiles {
     }
 
     /**
-     * The files of a Secret in the namespace of this pod. The Secret need not exist yet.
+     * Returns the files of a Secret in this pod's namespace. The Secret need not exist yet.
      *
      * @param server the URL of the host cluster's API server
      * @param serviceAccount the directory with the pod's {@code token}, {@code ca.crt} and {@code namespace}
@@ -54,7 +54,7 @@ public final class SecretFiles {
                 .withUserAgent("myriad").withRequestRetryBackoffLimit(RETRIES_MAX).build(), name);
     }
 
-    /** Writes what is in the Secret into a directory. */
+    /** Writes the Secret's files into a directory. */
     public void download(Path directory) throws IOException {
         Secret secret = call("read", client -> client.secrets().withName(name).get());
         if (secret == null) {
@@ -72,9 +72,9 @@ public final class SecretFiles {
     }
 
     /**
-     * Makes the Secret hold what is in the directory.
+     * Stores the directory's files in the Secret.
      *
-     * @throws IOException also if somebody else has created or changed the Secret since {@link #download}
+     * @throws IOException also if another client has created or changed the Secret since {@link #download}
      */
     public void upload(Path directory) throws IOException {
         Map<String, String> data = new TreeMap<>();

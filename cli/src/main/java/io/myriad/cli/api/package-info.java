@@ -1,4 +1,4 @@
-/** Clients of a running cluster: of its API server, and of the health and metrics of its services. */
+/** Clients for a running cluster: for its API server, and for the health and metrics of its services. */
 @NullMarked
 package io.myriad.cli.api;
 

@@ -15,11 +15,11 @@ import io.myriad.cli.terminal.Progress;
 import io.myriad.cli.terminal.Terminal;
 import io.myriad.control.client.TransportException;
 
-/** The process that makes the load. Its arguments are those of {@link Settings#parse}. */
+/** The main class of the load generator process. {@link Settings#parse} defines its arguments. */
 public final class Bench {
-    /** The exit code when everything was measured and a service level was missed. */
+    /** The exit code if the run completed but violated a service level objective. */
     private static final int MISSED = 2;
-    /** How long the objects of an interrupted run may take to be removed. */
+    /** The timeout for deleting the objects of an interrupted run. */
     private static final int REMOVAL_LIMIT_SECONDS = 120;
 
     private final Settings settings;
@@ -35,7 +35,10 @@ public final class Bench {
                 new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())));
     }
 
-    /** Runs it; the exit code is 0 if all service levels are met, 2 if one is missed, 1 if it fails. */
+    /**
+     * Runs the load. The exit code is 0 if all service level objectives are met, 2 if one is violated, and 1 on
+     * failure.
+     */
     public static void main(String... arguments) {
         Terminal terminal = Terminal.ofProcess(System.getenv());
         CountDownLatch ended = new CountDownLatch(1);
@@ -53,7 +56,7 @@ public final class Bench {
         System.exit(exitCode);
     }
 
-    /** Ctrl-C ends the load as an exception does, so that it removes what it has stored. */
+    /** Makes Ctrl-C interrupt the load's thread, so that it deletes the objects that it created. */
     private static void removeObjectsOnInterrupt(Thread load, CountDownLatch ended) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             load.interrupt();

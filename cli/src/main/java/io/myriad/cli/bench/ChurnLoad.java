@@ -22,7 +22,7 @@ import io.myriad.control.client.WatchOptions;
 
 /** Creates pods at a steady rate and deletes each as soon as it runs. */
 final class ChurnLoad implements LoadGenerator {
-    /** Pods that do not run yet: a cluster that starts none gets no more. */
+    /** Maximum number of pods that are not running yet, so that a stalled cluster is not flooded. */
     private static final int WAITING_MAX = 2_000;
     private static final int START_LIMIT_SECONDS = 60;
 
@@ -38,7 +38,7 @@ final class ChurnLoad implements LoadGenerator {
                 deletions) {
             starts = new Starts(pod -> deletions.send(
                     () -> client.deleteAsync(workspace.path(Resources.PODS).named(pod), DeleteOptions.DEFAULT)));
-            // Each pod comes by once, when it begins to match.
+            // Each pod is reported once, when it starts matching the selector.
             client.watch(workspace.path(Resources.PODS), Selection.fields("status.phase=Running"),
                     new WatchOptions("", false, 0), starts);
             OpenLoop.inRealTime().run(settings.get(LoadOption.RATE), settings.get(LoadOption.DURATION), () -> {
@@ -77,7 +77,7 @@ final class ChurnLoad implements LoadGenerator {
         void start(String pod) throws InterruptedException;
     }
 
-    /** Sees pods begin to run. */
+    /** Records the startup latency of pods. */
     private static final class Starts implements WatchListener {
         private final Deletion deletion;
         private final Semaphore room = new Semaphore(WAITING_MAX);
@@ -104,7 +104,7 @@ final class ChurnLoad implements LoadGenerator {
 
         @Override
         public void closed(@Nullable Throwable why) {
-            // The pods that it would have seen are missed in the end.
+            // The pods that this watch would have reported show up as timeouts later.
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 
 import io.myriad.cli.terminal.Progress;
 
-/** Puts the same load on two servers in turn, round after round, so that both see the machine in the same state. */
+/** Runs the same load against two servers in alternating rounds, so that both see the same machine conditions. */
 final class Comparison {
     private final Settings settings;
     private final Progress progress;
@@ -18,7 +18,7 @@ final class Comparison {
         this.progress = progress;
     }
 
-    /** One of the servers, with a value of each figure for each round. */
+    /** One of the compared servers, with its results for each round. */
     private record Side(String name, Target target, Map<Load, Rounds> rounds) {
         Side(String name, Target target) {
             this(name, target, new EnumMap<>(Load.class));
@@ -28,7 +28,7 @@ final class Comparison {
             rounds.computeIfAbsent(load, any -> new Rounds()).add(figures);
         }
 
-        /** The median of the rounds for each figure. */
+        /** Returns the median of each result over the rounds. */
         List<Figure> medians(Load load) {
             Rounds measured = rounds.get(load);
             return measured == null ? List.of() : measured.medians();
@@ -41,7 +41,7 @@ final class Comparison {
         Workspace stored = myriad.workspace();
         try {
             fill(ours, stored);
-            fill(theirs, upstream.workspace()); // it ends with its data
+            fill(theirs, upstream.workspace()); // no cleanup: the server is deleted with its data
             measure(ours, theirs);
         } finally {
             if (!settings.isSet(Settings.KEEP)) {

@@ -9,19 +9,21 @@ import java.net.URI;
 import io.myriad.cli.error.UserError;
 
 /**
- * Keeps load away from servers that nobody meant: one that is not on the loopback interface gets a request only after an answer of the user, or with {@code --yes}.
+ * Guards against loading a server by accident: one that is not on the loopback interface gets no request until the user
+ * confirms or passes {@code --yes}.
  *
- * @param given whether the user has agreed beforehand
- * @param questions where the user is asked
- * @param answers where the answer comes from
+ * @param given whether the user has already agreed
+ * @param questions the stream for the prompt
+ * @param answers the stream for the user's reply
  */
 record Consent(boolean given, PrintStream questions, BufferedReader answers) {
 
     /**
-     * Returns if the server may be loaded.
+     * Returns only if the server may be put under load.
      *
-     * @param proxied whether a proxy connects to the server, so that even a loopback address may be another machine
-     * @throws UserError if it may not
+     * @param proxied whether the connection goes through a proxy, so that even a loopback address may be another
+     *         machine
+     * @throws UserError if the user declines
      */
     void require(URI server, boolean proxied) throws IOException {
         if (given || (!proxied && isLoopback(server))) {
@@ -35,7 +37,10 @@ record Consent(boolean given, PrintStream questions, BufferedReader answers) {
         }
     }
 
-    /** Whether the URL names the loopback interface. Other names are not looked up: what they mean can change. */
+    /**
+     * Whether the URL names the loopback interface. Other host names are not resolved, since their addresses can
+     * change.
+     */
     private static boolean isLoopback(URI server) {
         String host = server.getHost();
         if (host == null) {

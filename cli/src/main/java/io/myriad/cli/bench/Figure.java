@@ -5,15 +5,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One figure of a measurement.
+ * One result of a load test.
  *
- * @param name what was measured
- * @param value in the unit
- * @param unit the unit
- * @param level the limit that it has to keep, if there is one
+ * @param name the measured quantity
+ * @param value the value in the given unit
+ * @param level the service level objective that it must meet, if any
  */
 record Figure(String name, double value, Unit unit, @Nullable ServiceLevel level) {
-    /** Units, and whether more is better. */
+    /** A unit, and whether higher values are better. */
     enum Unit {
         MILLIS("ms", false),
         PER_SECOND("/s", true),
@@ -40,17 +39,17 @@ record Figure(String name, double value, Unit unit, @Nullable ServiceLevel level
         return new Figure(name, value, unit, null);
     }
 
-    /** Whether it keeps its limit. Failures have none, and are none the less too many. */
+    /** Whether the result meets its objective. A failure count has none, but must be zero. */
     boolean isMet() {
         return level == null ? unit != Unit.FAILURES || value == 0 : value <= level.limit();
     }
 
-    /** How many times as good as another server's figure it is. */
+    /** Returns how many times better this result is than another server's. */
     double ratio(Figure other) {
         return unit.moreIsBetter ? value / other.value : other.value / value;
     }
 
-    /** The value for people. */
+    /** Formats the value for display. */
     String text() {
         String format = value >= 10 || value == Math.rint(value) ? "%,.0f" : Math.abs(value) < 1 ? "%.2f" : "%.1f";
         String number = String.format(Locale.ROOT, format, value);

@@ -11,7 +11,7 @@ import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.Resources;
 
-/** Stores objects as fast as the server takes them. */
+/** Creates objects as fast as the server accepts them. */
 final class FillLoad implements LoadGenerator {
     static final int WRITES_AT_A_TIME = 64;
     private static final int PROGRESS_INTERVAL = 500;
@@ -34,7 +34,7 @@ final class FillLoad implements LoadGenerator {
         }
     }
 
-    /** Stores everything in this place. */
+    /** Creates all objects in the given workspace. */
     static List<Figure> fill(Workspace workspace, Target target, Settings settings, Progress.Step step)
             throws InterruptedException {
         StoredObjects objects = workspace.objects();

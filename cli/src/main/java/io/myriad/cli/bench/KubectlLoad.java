@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 
-/** Runs {@code kubectl get pods --all-namespaces}, one after the other. Most of its time is kubectl's own. */
+/**
+ * Runs {@code kubectl get pods --all-namespaces} repeatedly and sequentially. Most of the time is spent in kubectl
+ * itself.
+ */
 final class KubectlLoad implements LoadGenerator {
     private static final String NAME = "get pods";
 

@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
-/** How long many things took, in a histogram of constant size. Any thread may add. */
+/** A latency histogram of constant size. Thread-safe. */
 final class Latencies {
     private static final int DIGITS = 3;
     private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(2);
@@ -19,7 +19,7 @@ final class Latencies {
         micros.recordValue(Math.clamp(TimeUnit.NANOSECONDS.toMicros(nanos), 0, MAX_MICROS));
     }
 
-    /** Begins anew: what was added so far was the warm-up. */
+    /** Discards the samples so far, at the end of the warm-up. */
     synchronized void reset() {
         micros.reset();
         measured = new Histogram(MAX_MICROS, DIGITS);
@@ -29,7 +29,7 @@ final class Latencies {
         return all().getTotalCount();
     }
 
-    /** What the given percentage stayed below. */
+    /** Returns the latency at a percentile, in milliseconds. */
     synchronized double millis(double percentile) {
         return all().getValueAtPercentile(percentile) / 1e3;
     }
@@ -39,7 +39,7 @@ final class Latencies {
         return measured;
     }
 
-    /** The median and the 99th percentile, the latter with its limit if it has one. */
+    /** Returns the median and the 99th percentile, the latter with its objective, if any. */
     List<Figure> figures(String what, @Nullable ServiceLevel level) {
         return List.of(Figure.of(what + ", p50", millis(50), Figure.Unit.MILLIS),
                 new Figure(what + ", p99", millis(99), Figure.Unit.MILLIS, level));

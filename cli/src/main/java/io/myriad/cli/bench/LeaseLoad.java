@@ -18,9 +18,9 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;
 
-/** Renews leases at a steady rate. As kubelets do, it sends back what it got, with another time. */
+/** Renews leases at a constant rate. Like a kubelet, it sends back the last response with a new renew time. */
 final class LeaseLoad implements LoadGenerator {
-    /** Each lease is renewed so often at least: the more leases there are, the more renewals may be under way. */
+    /** The interval between renewals of one lease, which determines the number of leases for a given rate. */
     private static final int SECONDS_BETWEEN_RENEWALS = 2;
     private static final int LEASES_MAX = 10_000;
     private static final int ANSWER_LIMIT_SECONDS = 60;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 
-/** Lists all pods, one list after the other. */
+/** Lists all pods repeatedly and sequentially. */
 final class ListLoad implements LoadGenerator {
     private static final int WARM_UP_ROUNDS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -5,12 +5,12 @@ import java.util.List;
 
 import io.myriad.cli.terminal.Progress;
 
-/** Puts one kind of load on a server and measures how it does. */
+/** Puts one kind of load on a server and measures its performance. */
 interface LoadGenerator {
-    /** Runs to the end; the step tells users how far it has come. */
+    /** Runs the load to completion, reporting progress to the step. */
     List<Figure> run(Target target, Settings settings, Progress.Step step) throws IOException, InterruptedException;
 
-    /** That of a load that a single server can have. */
+    /** Returns the generator for a load that targets a single server. */
     static LoadGenerator of(Load load) {
         return switch (load) {
             case FILL -> new FillLoad();

@@ -7,33 +7,20 @@ import java.util.Optional;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 
-/** The size of a load in one respect. */
+/** A numeric parameter of a load. */
 public enum LoadOption {
-    /** Pods. */
     PODS(0, 1_000_000, "pods to store"),
-    /** Applications that the pods belong to. */
     APPS(1, 1_000_000, "values of the label 'app', over which the pods are spread"),
-    /** Nodes. */
     NODES(0, 100_000, "nodes to store, over which the pods are spread"),
-    /** Leases. */
     LEASES(0, 100_000, "leases to store"),
-    /** Events. */
     EVENTS(0, 1_000_000, "events to store"),
-    /** ConfigMaps. */
     CONFIGMAPS(0, 1_000_000, "ConfigMaps to store"),
-    /** Objects that are larger than usual. */
     PADDING(0, 1 << 20, "bytes that are added to each pod and ConfigMap"),
-    /** Lists of all pods. */
     LISTS(1, 10_000, "lists in each format"),
-    /** Repetitions. */
     ROUNDS(1, 1_000, "how often all loads are repeated"),
-    /** Operations a second. */
     RATE(1, 20_000, "operations per second"),
-    /** Watches. */
     WATCHES(1, 20_000, "watches at a time"),
-    /** Connections. */
     CONNECTIONS(1, 1_000, "connections to the API server"),
-    /** How long. */
     DURATION(1, Duration.ofHours(24).toMillis(), "how long it is measured, such as 30s");
 
     private final long min;
@@ -46,30 +33,30 @@ public enum LoadOption {
         this.description = description;
     }
 
-    /** The flag. */
+    /** Returns the flag, including its dashes. */
     public String flag() {
         return "--" + key();
     }
 
-    /** The name without dashes. */
+    /** Returns the name without dashes. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What it means. */
+    /** Returns the help text. */
     public String description() {
         return description;
     }
 
-    /** What stands for the value in help texts. */
+    /** Returns the placeholder for the value in help texts. */
     public String placeholder() {
         return this == DURATION ? "DURATION" : "N";
     }
 
     /**
-     * The value of a flag; a duration in milliseconds.
+     * Parses the flag's value. A duration is returned in milliseconds.
      *
-     * @throws UserError if it is none, or too large
+     * @throws UserError if it is invalid or out of range
      */
     public long parse(String text) {
         Optional<Long> value = this == DURATION ? Durations.parse(text).map(Duration::toMillis) : number(text);

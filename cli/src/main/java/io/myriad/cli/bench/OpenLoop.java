@@ -6,11 +6,11 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Starts operations at a steady rate, whether or not earlier ones have ended. Each learns when it was due: a server that stalls is charged with the time of all who
- * would have come meanwhile.
+ * An open-loop load: starts operations at a constant rate, whether or not earlier ones have completed. Each gets its
+ * scheduled start time, so latencies include the delay behind a stalled server (no coordinated omission).
  */
 final class OpenLoop {
-    /** So much of the time is added at the beginning and not measured: client and server get warm. */
+    /** The length of the unmeasured warm-up, as a fraction of the measured duration. */
     private static final double WARM_UP_SHARE = 0.25;
 
     private final LongSupplier nanoTime;
@@ -21,22 +21,22 @@ final class OpenLoop {
         this.pause = pause;
     }
 
-    /** One in real time. */
+    /** Returns an instance that uses the system clock. */
     static OpenLoop inRealTime() {
         return new OpenLoop(System::nanoTime, LockSupport::parkNanos);
     }
 
-    /** What is done. */
+    /** The operation to repeat. */
     interface Operation {
-        /** Starts it; may wait if too much is under way. */
+        /** Starts the operation. May block if too many are in flight. */
         void start(int number, long dueNanos) throws InterruptedException;
     }
 
     /**
-     * Runs for some time.
+     * Runs for the given duration.
      *
      * @param warm called once, when the warm-up ends
-     * @return operations that were started per second after the warm-up
+     * @return the number of operations started per second after the warm-up
      */
     double run(long ratePerSecond, long millis, Runnable warm, Operation operation) throws InterruptedException {
         long count = Math.max(1, ratePerSecond * millis / 1_000);

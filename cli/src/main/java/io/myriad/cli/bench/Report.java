@@ -10,26 +10,26 @@ import io.myriad.cli.terminal.Json;
 import io.myriad.cli.terminal.TextTable;
 
 /**
- * The result for users.
+ * The report of a load test.
  *
- * @param server who was loaded
- * @param rows the figures
+ * @param server the server under test
+ * @param rows the results
  */
 record Report(String server, List<Row> rows) {
     /**
-     * A figure.
+     * One result.
      *
-     * @param load by which load it was measured
-     * @param peer the other server's figure; empty if there is only one server
+     * @param load the load that measured it
+     * @param peer the other server's result; empty if there is only one server
      */
     record Row(Load load, Figure figure, List<Figure> peer) {}
 
-    /** A report about one server. */
+    /** Creates a report for a single server. */
     static Report of(String server, Load load, List<Figure> figures) {
         return new Report(server, figures.stream().map(figure -> new Row(load, figure, List.of())).toList());
     }
 
-    /** Whether every service level is met. */
+    /** Whether every service level objective is met. */
     boolean isMet() {
         return rows.stream().allMatch(row -> row.figure.isMet());
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.cli.error.UserError;
 
-/** Requests under way, a limited number at a time, and how long they take. Closing waits for their answers. */
+/** Limits the number of in-flight requests and records their latencies. Closing waits for all responses. */
 final class Requests implements AutoCloseable {
-    /** Requests have a time limit of their own, which is shorter. */
+    /** A safety limit; each request has its own, shorter timeout. */
     private static final long ANSWER_LIMIT_SECONDS = 120;
 
     private final int limit;
@@ -28,13 +28,13 @@ final class Requests implements AutoCloseable {
         this.free = new Semaphore(limit);
     }
 
-    /** Sends a request as soon as there is room. Its latency counts from then. */
+    /** Sends a request as soon as the limit allows, and measures its latency from then. */
     void send(Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
         free.acquire();
         start(System.nanoTime(), request);
     }
 
-    /** Sends a request as soon as there is room. Its latency counts from the moment when it was due. */
+    /** Sends a request as soon as the limit allows, and measures its latency from its scheduled time. */
     void send(long dueNanos, Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
         free.acquire();
         start(dueNanos, request);
@@ -62,7 +62,7 @@ final class Requests implements AutoCloseable {
         return latencies;
     }
 
-    /** Latencies, and how many requests failed if some did. */
+    /** Returns the latencies, and the number of failed requests if there are any. */
     List<Figure> figures(String what, ServiceLevel level) {
         if (latencies.count() == 0) {
             throw new UserError(what + " failed: " + reason());
@@ -82,7 +82,7 @@ final class Requests implements AutoCloseable {
         return cause == null ? "no answer" : String.valueOf(cause.getMessage());
     }
 
-    /** Waits for all answers. */
+    /** Waits for all responses. */
     @Override
     public void close() throws InterruptedException {
         if (!free.tryAcquire(limit, ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS)) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Figures of a load that is run several times. */
+/** Collects the results of a load that runs several times. */
 final class Rounds {
     private final Map<String, List<Figure>> values = new LinkedHashMap<>();
 
@@ -14,7 +14,7 @@ final class Rounds {
         figures.forEach(figure -> values.computeIfAbsent(figure.name(), any -> new ArrayList<>()).add(figure));
     }
 
-    /** The median of each figure. */
+    /** Returns the median of each result. */
     List<Figure> medians() {
         return values.values().stream().map(rounds -> rounds.stream()
                 .sorted(Comparator.comparingDouble(Figure::value)).toList().get(rounds.size() / 2)).toList();

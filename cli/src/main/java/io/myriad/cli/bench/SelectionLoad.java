@@ -12,15 +12,15 @@ import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 
-/** Lists small parts of all pods at a steady rate. */
+/** Lists pods with narrow selectors at a constant rate. */
 final class SelectionLoad implements LoadGenerator {
     private static final int LISTS_AT_A_TIME_MAX = 500;
-    /** Pods in all lists under way, which this process has in memory. */
+    /** Limits the total number of pods in all in-flight lists, which this process holds in memory. */
     private static final int PODS_AT_A_TIME_MAX = 50_000;
-    /** So many different parts are asked for in turn. */
+    /** Maximum number of distinct selectors, which are used in rotation. */
     private static final int SELECTIONS_MAX = 500;
 
-    /** Which parts there are. */
+    /** Finds the selectors to list with. */
     interface Selections {
         List<Selection> find(ApiClient client);
     }
@@ -31,7 +31,10 @@ final class SelectionLoad implements LoadGenerator {
         this.selections = selections;
     }
 
-    /** The pods of each node: of those that a run has stored if there are any, else of the cluster's own. */
+    /**
+     * Returns one selector per node: for the nodes that a load has created if there are any, else for the cluster's
+     * own.
+     */
     static List<Selection> ofNodes(ApiClient client) {
         return nodes(client, SELECTIONS_MAX);
     }
@@ -47,7 +50,7 @@ final class SelectionLoad implements LoadGenerator {
         return nodes;
     }
 
-    /** The pods with each value of the label {@code app}. */
+    /** Returns one selector per value of the {@code app} label. */
     static List<Selection> ofApps(ApiClient client) {
         List<Selection> apps = client
                 .list(ApiPath.of(Resources.PODS), new Selection("app", "", true), SELECTIONS_MAX, "").items().stream()
@@ -62,7 +65,7 @@ final class SelectionLoad implements LoadGenerator {
     public List<Figure> run(Target target, Settings settings, Progress.Step step) throws InterruptedException {
         List<Selection> parts = selections.find(target.client());
         int pods = target.client().list(ApiPath.of(Resources.PODS), parts.getFirst(), 0, "").items().size();
-        // The answers are not taken apart: that takes a client longer than it takes a server to send them.
+        // The responses are not decoded, which would take the client longer than the server takes to send them.
         List<ApiRequest> requests = parts.stream().map(SelectionLoad::request).toList();
         Requests lists = new Requests(Math.clamp(PODS_AT_A_TIME_MAX / Math.max(pods, 1), 1, LISTS_AT_A_TIME_MAX));
         try (ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS)); lists) {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a server's process uses, as its metrics say. What they do not have is 0.
+ * The resource usage of a server process, from its metrics. A missing metric is 0.
  *
- * @param cpuSeconds processor time since its start
- * @param residentBytes its memory
- * @param openFiles its file descriptors
+ * @param cpuSeconds its CPU time since it started
+ * @param residentBytes its resident memory
+ * @param openFiles its number of open file descriptors
  * @param storageBytes the size of its store on disk
  */
 record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, double storageBytes) {
-    /** Reads Prometheus' text format; empty if it lacks processor time or memory. */
+    /** Parses the Prometheus text format. Returns empty if CPU time or memory is missing. */
     static Optional<ServerUsage> parse(String metrics) {
         ServerUsage usage = new ServerUsage(sum(metrics, "process_cpu_seconds_total"),
                 sum(metrics, "process_resident_memory_bytes"), sum(metrics, "process_open_fds"),
@@ -21,7 +21,7 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
         return usage.cpuSeconds == 0 || usage.residentBytes == 0 ? Optional.empty() : Optional.of(usage);
     }
 
-    /** The sum over all labels. */
+    /** Returns the sum of a metric over all label values. */
     private static double sum(String metrics, String name) {
         return metrics.lines()
                 .filter(line -> line.startsWith(name) && (line.charAt(name.length()) == ' ' || line.charAt(name
@@ -29,7 +29,7 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
     }
 
-    /** What the server's process has spent on each of some requests, and on all else meanwhile; empty if it does not say. */
+    /** Returns the server's CPU time per request, including its background work; empty if it exposes no such metric. */
     static Optional<Figure> processorTime(String request, Optional<ServerUsage> before, Optional<ServerUsage> after,
             long requests) {
         return before.flatMap(first -> after.map(last -> Figure.of(request + ", processor time of the server",
@@ -40,7 +40,7 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
         return Figure.of("memory of the server", residentBytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }
 
-    /** What has to stay the same while a server runs. */
+    /** Returns the values that must not grow while a server runs under constant load. */
     List<Figure> held() {
         List<Figure> figures = new ArrayList<>(List.of(memory()));
         if (openFiles > 0) {

@@ -1,14 +1,14 @@
 package io.myriad.cli.bench;
 
-/** Limits of figures. Those of latencies are upstream's service level objectives for a cluster, for the 99th percentile. */
+/** The service level objectives. Those for latency are upstream's SLOs for a cluster, at the 99th percentile. */
 enum ServiceLevel {
-    /** Objects are written within this time. */
+    /** The latency of mutating API calls. */
     WRITE(1_000, "1 s"),
-    /** Collections are listed within this time. */
+    /** The latency of list calls. */
     LIST(30_000, "30 s"),
-    /** Pods run within this time after their creation, without the time to pull images. */
+    /** The pod startup latency, excluding image pulls. */
     POD_START(5_000, "5 s"),
-    /** What a server holds stays the same under the same load. */
+    /** The growth of a server's resource usage under constant load. */
     GROWTH(10, "10 %");
 
     private final long limit;
@@ -19,7 +19,7 @@ enum ServiceLevel {
         this.text = text;
     }
 
-    /** In the figure's unit. */
+    /** Returns the limit, in the unit of the result. */
     long limit() {
         return limit;
     }

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What one run is to do. The command has checked it and passes it on as arguments {@code NAME=VALUE}. */
+/** The settings of one run. The command validates them and passes them as {@code NAME=VALUE} arguments. */
 public final class Settings {
-    /** Who is loaded: kubeconfig files, one a line. */
+    /** The kubeconfig files of the server under test, one per line. */
     public static final String KUBECONFIG = "kubeconfig";
-    /** The kubeconfig file of the server that it is compared with. */
+    /** The kubeconfig file of the server to compare with. */
     public static final String PEER = "peer";
-    /** The program kubectl, for the load of that name. */
+    /** The path of kubectl, for the load of that name. */
     public static final String KUBECTL = "kubectl";
     /** The loads of a comparison, separated by commas; empty for all. */
     public static final String LOADS = "loads";
-    /** {@code true} if a server elsewhere may be loaded without asking. */
+    /** {@code true} to load a remote server without confirmation. */
     public static final String YES = "yes";
-    /** {@code true} if what was stored is to stay. */
+    /** {@code true} to keep the created objects. */
     public static final String KEEP = "keep";
     /** {@code true} for JSON instead of a table. */
     public static final String JSON = "json";
@@ -37,7 +37,7 @@ public final class Settings {
         });
     }
 
-    /** Reads the arguments of this process: the load, then settings. */
+    /** Parses the arguments of this process: the load, followed by the settings. */
     static Settings parse(List<String> arguments) {
         Settings settings = new Settings(Load.valueOf(arguments.getFirst()));
         for (String argument : arguments.subList(1, arguments.size())) {
@@ -53,7 +53,7 @@ public final class Settings {
         return settings;
     }
 
-    /** The same for another load, whose own defaults apply to what this one does not set. */
+    /** Returns a copy for another load, with that load's defaults for options that are not set here. */
     Settings of(Load other) {
         Settings settings = new Settings(other);
         settings.others.putAll(others);
@@ -61,7 +61,7 @@ public final class Settings {
         return settings;
     }
 
-    /** The same with another value of an option. */
+    /** Returns a copy with another value for an option. */
     Settings with(LoadOption option, long value) {
         Settings settings = of(load);
         settings.sizes.put(option, value);
@@ -88,7 +88,7 @@ public final class Settings {
         return others.getOrDefault(name, "").lines().map(Path::of).toList();
     }
 
-    /** The loads of a comparison. */
+    /** Returns the loads of a comparison. */
     List<Load> loads() {
         return Stream.of(others.getOrDefault(LOADS, "").split(",")).filter(name -> !name.isEmpty()).map(Load::valueOf)
                 .toList();

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 
 import io.myriad.cli.terminal.Progress;
 
-/** Starts and deletes pods for hours, and finds what grows meanwhile: memory, open files, the store, latencies. */
+/** Starts and deletes pods for hours, and detects growth in memory, open files, store size and latency. */
 final class SoakLoad implements LoadGenerator {
     /**
-     * The time has so many rounds. The first half of them is the warm-up: events live for an hour, so that the store grows as
-     * long. The third quarter is compared with the last.
+     * The number of rounds in the run. The first half is the warm-up, since the store keeps growing until events expire
+     * after an hour. The third quarter is compared with the last.
      */
     private static final int ROUNDS = 24;
     private static final int QUARTER = ROUNDS / 4;
@@ -39,7 +39,7 @@ final class SoakLoad implements LoadGenerator {
         return withGrowth(earlier.medians(), later.medians());
     }
 
-    /** Each of the later figures, and by how much it is above the earlier one. */
+    /** Returns each later result, and its growth relative to the earlier one. */
     static List<Figure> withGrowth(List<Figure> earlier, List<Figure> later) {
         Map<String, Double> before = earlier.stream()
                 .collect(Collectors.toMap(Figure::name, Figure::value, (first, second) -> first, LinkedHashMap::new));
@@ -49,7 +49,7 @@ final class SoakLoad implements LoadGenerator {
             double value = before.getOrDefault(figure.name(), 0.0);
             if (value > 0) {
                 double percent = 100 * (figure.value() - value) / value;
-                // Latencies have a limit of their own, and change with whatever else the machine does.
+                // Latencies have their own objective, and vary with other load on the machine.
                 figures.add(new Figure(figure.name() + ", growth", percent, Figure.Unit.PERCENT,
                         figure.unit() == Figure.Unit.MILLIS ? null : ServiceLevel.GROWTH));
             }

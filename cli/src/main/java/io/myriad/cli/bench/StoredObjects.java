@@ -8,9 +8,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 
-/** The objects that a run stores. */
+/** Builds the objects that a load creates. */
 final class StoredObjects {
-    /** As real ones are. With what the server adds, the pod has 2.6 kB. */
+    /** A realistic pod spec. With server-side defaults, the pod has 2.6 kB. */
     private static final String POD_SPEC = """
             {"volumes":[{"name":"config","configMap":{"name":"web"}}],
             "containers":[{"name":"web","image":"registry.example/shop/web:1.27.3","args":["--listen=:8080","--log-format=json"],
@@ -48,14 +48,16 @@ final class StoredObjects {
         return workspace + "-" + number;
     }
 
-    /** A node that nobody runs. Its taint keeps the pods of others away. */
+    /** Builds a node without a kubelet. Its taint keeps other pods off it. */
     ObjectNode node(int number) {
         ObjectNode node = object("v1", "Node", nodeName(number));
         node.putObject("spec").putArray("taints").addObject().put("key", Workspace.LABEL).put("effect", "NoSchedule");
         return node;
     }
 
-    /** A pod that is on a node from the beginning; {@code apps} and {@code nodes} are how many there are. */
+    /**
+     * Builds a pod that is already bound to a node. {@code apps} and {@code nodes} are the total counts to spread over.
+     */
     ObjectNode pod(int number, int apps, int nodes, int padding) {
         ObjectNode pod = padded(object("v1", "Pod", "web-" + number), padding);
         pod.withObject("metadata").withObject("labels").put("app", "web-" + number % apps);
@@ -67,7 +69,7 @@ final class StoredObjects {
         return pod;
     }
 
-    /** A small pod for the scheduler and the cluster's own nodes. */
+    /** Builds a small pod to be scheduled onto the cluster's own nodes. */
     ObjectNode job(int number) {
         ObjectNode pod = object("v1", "Pod", "job-" + number);
         pod.putObject("spec").put("terminationGracePeriodSeconds", 1).putArray("containers").addObject()
@@ -88,7 +90,7 @@ final class StoredObjects {
         return object;
     }
 
-    /** A ConfigMap that says when its update was due. */
+    /** Builds a ConfigMap that is annotated with the scheduled time of its update. */
     ObjectNode stamped(int number, long dueNanos) {
         ObjectNode map = object("v1", "ConfigMap", "watched-" + number);
         map.withObject("metadata").putObject("annotations").put(Workspace.LABEL, Long.toString(dueNanos));

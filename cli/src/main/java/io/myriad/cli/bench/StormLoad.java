@@ -17,12 +17,14 @@ import io.myriad.control.client.Selection;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
 
-/** Opens many watches at once, each for the pods of a node, and waits until each has been sent what there is. */
+/** Opens many watches at once, each for the pods of one node, and waits until each has received its initial events. */
 final class StormLoad implements LoadGenerator {
     private static final int LIMIT_SECONDS = 300;
-    /** One in so many watches is opened before and not measured: a client that is not warm takes most of the time. */
+    /**
+     * One in this many watches is opened beforehand as a warm-up, since a cold client would dominate the measurement.
+     */
     private static final int WARM_UP_SHARE = 10;
-    /** The annotation of the bookmark behind the state. */
+    /** The annotation of the bookmark that ends the initial events. */
     private static final String STATE_ENDS = "k8s.io/initial-events-end";
 
     @Override
@@ -40,7 +42,7 @@ final class StormLoad implements LoadGenerator {
         return figures;
     }
 
-    /** How long all watches took together, and how many of them were not sent their state. */
+    /** The watches' latencies, the total time, and the number that did not receive their initial events. */
     private record Outcome(Latencies latencies, double millis, long failures) {}
 
     private static Outcome open(Target target, Settings settings, List<Selection> nodes, int watches,
@@ -61,7 +63,7 @@ final class StormLoad implements LoadGenerator {
         }
     }
 
-    /** Waits for the end of the state. */
+    /** Waits for the end of a watch's initial events. */
     private static final class State implements WatchListener {
         private final Runnable complete;
         private final Runnable failed;

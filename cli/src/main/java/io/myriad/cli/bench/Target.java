@@ -16,10 +16,10 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 
-/** The API server that is loaded. */
+/** The API server under test. */
 final class Target implements AutoCloseable {
     private static final String USER_AGENT = "myriad-bench";
-    /** Servers accept a hundred on a connection. */
+    /** Below the 100 streams per connection that servers accept. */
     private static final int STREAMS_PER_CONNECTION = 90;
 
     private final List<Path> kubeconfig;
@@ -34,7 +34,7 @@ final class Target implements AutoCloseable {
         this.client = connect(1);
     }
 
-    /** The server of a kubeconfig's current context. Nothing is sent to it before the user has agreed. */
+    /** Returns the server of a kubeconfig's current context. No request is sent before the user has confirmed. */
     static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
         ClientOptions options = UserKubeconfig.read(kubeconfig, USER_AGENT);
         consent.require(options.servers().getFirst(), options.proxy() != null);
@@ -49,17 +49,17 @@ final class Target implements AutoCloseable {
         return kubeconfig;
     }
 
-    /** A client for what is not measured. */
+    /** Returns the client for unmeasured requests. */
     ApiClient client() {
         return client;
     }
 
-    /** A client with connections of its own, over which its requests are spread. Watches that they have no room for get more. */
+    /** Creates a client that spreads its requests over its own connections. It opens more if its watches need them. */
     ApiClient connect(int connections) {
         return connect(connections, connections * STREAMS_PER_CONNECTION);
     }
 
-    /** @param atOnce how many requests it sends at once, and how many watches it opens at once */
+    /** @param atOnce the maximum number of concurrent requests, and of watches being established */
     ApiClient connect(int connections, int atOnce) {
         return ApiClient.create(options
                 .withConnections(connections).withRequestsMax(atOnce)
@@ -67,19 +67,19 @@ final class Target implements AutoCloseable {
                 new CompositeMeterRegistry());
     }
 
-    /** A client with one connection that does not retry, so that each measurement is of one request. */
+    /** Creates a client with one connection and no retries, so that each measurement covers one request. */
     ApiClient connectWithoutRetries(Duration timeout) {
         return ApiClient.create(
                 options.withConnections(1).withRetriesMax(0).withRequestTimeoutMillis(timeout.toMillis()),
                 new CompositeMeterRegistry());
     }
 
-    /** A new place for objects. */
+    /** Creates a namespace for a load's objects. */
     Workspace workspace() throws InterruptedException {
         return Workspace.create(client, random);
     }
 
-    /** What the server's process has used so far; empty if it does not say so. */
+    /** Returns the server's resource usage so far; empty if its metrics are unavailable. */
     Optional<ServerUsage> usage() {
         try {
             return ServerUsage.parse(new String(

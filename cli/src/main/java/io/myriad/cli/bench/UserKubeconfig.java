@@ -43,7 +43,7 @@ final class UserKubeconfig {
     }
 
     /**
-     * The client options for the current context of these files; the first file that has an entry wins.
+     * Returns the client options for the current context of these files. The first file that defines an entry wins.
      *
      * @throws UserError if they are not a usable kubeconfig
      */

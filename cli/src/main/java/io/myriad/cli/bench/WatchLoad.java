@@ -17,9 +17,9 @@ import io.myriad.control.client.Selection;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
 
-/** Updates ConfigMaps at a steady rate while many watches see each update. */
+/** Updates ConfigMaps at a constant rate while many watches receive each update. */
 final class WatchLoad implements LoadGenerator {
-    /** Updated in turn, so that updates of the same one do not wait for each other. */
+    /** The number of ConfigMaps, which are updated in rotation so that updates of the same one do not contend. */
     private static final int CONFIG_MAPS = 100;
     private static final int UPDATES_AT_A_TIME = 1_000;
     private static final int OPEN_LIMIT_SECONDS = 60;
@@ -65,7 +65,7 @@ final class WatchLoad implements LoadGenerator {
         return figures;
     }
 
-    /** What all watches together see. */
+    /** Records the event deliveries of all watches. */
     private static final class Deliveries implements WatchListener {
         private final CountDownLatch open;
         private final Semaphore received = new Semaphore(0);
@@ -94,7 +94,7 @@ final class WatchLoad implements LoadGenerator {
 
         @Override
         public void closed(@Nullable Throwable why) {
-            // Its events are missed in the end.
+            // The events of a closed watch are reported as missing at the end.
         }
     }
 }

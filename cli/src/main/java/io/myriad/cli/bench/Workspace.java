@@ -27,15 +27,15 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 
 /**
- * The namespace of one load. All that the load stores has the label {@value #LABEL} with the namespace's name as its value, also what is in no namespace. Closing
- * removes it.
+ * The namespace of one load. Every object that the load creates, including cluster-scoped ones, has the label
+ * {@value #LABEL} with the namespace's name as its value. Closing deletes them all.
  */
 final class Workspace implements AutoCloseable {
     static final String LABEL = "myriad.io/bench";
-    /** What loads store, the namespace last. */
+    /** The resources that loads create, in deletion order. */
     private static final List<GroupVersionResource> KINDS = List.of(Resources.PODS, Resources.LEASES, Resources.EVENTS,
             Resources.CONFIG_MAPS, Resources.NODES, Resources.SERVICE_ACCOUNTS, Resources.NAMESPACES);
-    /** The name's last part has four digits. */
+    /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
     private static final int PAGE = 500;
     private static final int DELETIONS_AT_A_TIME = 64;
@@ -51,7 +51,7 @@ final class Workspace implements AutoCloseable {
         this.objects = new StoredObjects(name);
     }
 
-    /** Makes a new namespace, in which pods can be created. */
+    /** Creates a namespace in which pods can be created. */
     static Workspace create(ApiClient client, RandomGenerator random) throws InterruptedException {
         String suffix = Integer.toString(random.nextInt(SUFFIX_MIN, SUFFIX_MIN * 36), 36);
         Workspace workspace = new Workspace(client, "myriad-bench-" + suffix);
@@ -59,7 +59,7 @@ final class Workspace implements AutoCloseable {
             workspace.prepare();
             return workspace;
         } catch (RuntimeException failure) {
-            // Perhaps Ctrl-C came when the namespace was there already.
+            // The namespace may already exist, for example after Ctrl-C.
             try {
                 workspace.close();
             } catch (RuntimeException notRemoved) {
@@ -72,7 +72,7 @@ final class Workspace implements AutoCloseable {
     private void prepare() {
         client.create(ApiPath.of(Resources.NAMESPACES), objects.namespace());
         try {
-            // Pods need one, and in a cluster without controllers nobody else makes it.
+            // Pods need a service account, and a cluster without controllers does not create the default one.
             client.create(path(Resources.SERVICE_ACCOUNTS), objects.serviceAccount());
         } catch (StatusException e) {
             if (e.status().reason() != StatusReason.ALREADY_EXISTS) {
@@ -81,27 +81,27 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Bodies of objects for this namespace. */
+    /** Returns the builder of objects for this namespace. */
     StoredObjects objects() {
         return objects;
     }
 
-    /** A collection in the namespace, or of nodes. */
+    /** Returns the path of a collection: within the namespace, except for nodes. */
     ApiPath path(GroupVersionResource resource) {
         return resource.equals(Resources.NODES) ? ApiPath.of(resource) : ApiPath.of(resource).in(name);
     }
 
-    /** Creates an object through a load's own client. The answer is not decoded. */
+    /** Creates an object with a load's own client. The response is not decoded. */
     CompletableFuture<ApiResponse> create(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         return write(loaded, "POST", path(resource), ApiRequest.JSON, JsonWriter.write(object));
     }
 
-    /** Replaces an object in the same way. */
+    /** Updates an object with a load's own client. The response is not decoded. */
     CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         return write(loaded, "PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object));
     }
 
-    /** Replaces an object of a built-in kind, which is sent as protobuf. */
+    /** Updates an object of a built-in kind, encoded as protobuf. */
     CompletableFuture<ApiResponse> replace(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString();
         String kind = object.path("kind").asString();
@@ -122,14 +122,14 @@ final class Workspace implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        boolean interrupted = Thread.interrupted(); // Or the requests would be interrupted as well.
+        boolean interrupted = Thread.interrupted(); // Clear the interrupt, which would abort the delete requests too.
         remove(client, LABEL + "=" + name);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Removes what all loads have left; returns how many objects. */
+    /** Deletes the objects left by all loads, and returns their number. */
     static long removeAll(ApiClient client) throws InterruptedException {
         return remove(client, LABEL);
     }

@@ -22,12 +22,12 @@ public final class AdminClients {
 
     private AdminClients() {}
 
-    /** A client for all API servers of a cluster. */
+    /** Creates a client for all API servers of a cluster. */
     public static ApiClient of(Cluster cluster) throws IOException {
         return of(cluster.directory().pki(), cluster.apiServerUrls());
     }
 
-    /** A client that tries each of the servers once. It does not use {@code admin.conf}, which users may edit. */
+    /** Creates a client that tries each server once. It does not use {@code admin.conf}, which users may edit. */
     static ApiClient of(Pki pki, List<String> servers) throws IOException {
         CredentialChain admin = CredentialChain
                 .of(Credential.read(pki.certificate(Pki.Identity.ADMIN), pki.key(Pki.Identity.ADMIN)));

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import io.myriad.files.TextFile;
 
 /**
- * The file that tells the all-in-one process which services to run: what it says is what runs, also when it changes while the process runs.
+ * The file that declares which services the all-in-one process runs. The process also applies changes to it at run
+ * time.
  *
  * <pre>
  * generation 3
@@ -20,13 +21,13 @@ import io.myriad.files.TextFile;
  * --secure-port=23456
  * </pre>
  *
- * <p>
- * A section whose text changes is a service that is started again; a number behind {@code restart} changes it without another effect.
+ * <p>A service is restarted when the text of its section changes. The number after {@code restart} exists only to force
+ * such a change.
  */
 public final class AllInOneArguments {
     private AllInOneArguments() {}
 
-    /** Writes the file, all at once. */
+    /** Writes the file atomically. */
     public static void write(ClusterState state) throws IOException {
         TextFile.replace(state.cluster().directory().arguments(), render(state));
     }
@@ -35,7 +36,7 @@ public final class AllInOneArguments {
         return render(state.cluster(), state.cluster().components(), state.generation(), state.restarts());
     }
 
-    /** The arguments for the first instance of each of these services. */
+    /** Renders the arguments for the first instance of each of these services. */
     public static String render(Cluster cluster, List<ServiceKind> services) {
         return render(cluster, services.stream().flatMap(kind -> cluster.components(kind).limit(1)), 1, Map.of());
     }
@@ -52,7 +53,10 @@ public final class AllInOneArguments {
         return text.toString();
     }
 
-    /** The generation that the process has come to: its services run, unless there is a {@link #failure}. 0: none yet. */
+    /**
+     * Returns the generation that the process has applied, or 0 if none yet. Its services are running unless there is a
+     * {@link #failure}.
+     */
     public static int appliedGeneration(ClusterDirectory directory) {
         try {
             return Integer.parseInt(Files.readString(directory.run().resolve("arguments.applied")).strip());
@@ -61,7 +65,7 @@ public final class AllInOneArguments {
         }
     }
 
-    /** Why a service of the applied generation does not run; empty if all do. */
+    /** Returns why a service of the applied generation is not running; empty if all are. */
     public static Optional<String> failure(ClusterDirectory directory) {
         try {
             return Optional.of(Files.readString(directory.run().resolve("arguments.failed")).strip());
@@ -70,13 +74,13 @@ public final class AllInOneArguments {
         }
     }
 
-    /** Forgets the arguments and what was applied, before the process is started. */
+    /** Deletes the arguments and the applied generation, before the process is started. */
     public static void reset(ClusterDirectory directory) throws IOException {
         Files.deleteIfExists(directory.arguments());
         forgetApplied(directory);
     }
 
-    /** Forgets what was applied, before the process is restarted. */
+    /** Deletes the applied generation, before the process is restarted. */
     public static void forgetApplied(ClusterDirectory directory) throws IOException {
         Files.deleteIfExists(directory.run().resolve("arguments.applied"));
     }

@@ -13,27 +13,23 @@ import io.myriad.files.TextFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The objects that the API server creates when it starts and they are missing, beside those of every cluster: the roles
- * of the hollow nodes, role bindings for each controller ({@code docs/design/identities.md}), what {@code kubeadm join}
- * reads and its nodes may do, and the default StorageClass.
+ * The additional objects that the API server creates at startup if they are missing: the roles of the simulated nodes,
+ * role bindings for each controller ({@code docs/design/identities.md}), the configuration and RBAC for
+ * {@code kubeadm join}, and the default StorageClass.
  */
 public final class BootstrapObjects {
-    /** The name of the file beside the certificates. */
+    /** The name of the file, which is stored next to the certificates. */
     public static final String FILE = "bootstrap-objects.jsonl";
 
     private BootstrapObjects() {}
 
     /**
-     * Writes the objects into a file, one a line, as the API server's flag {@code --bootstrap-objects} takes it.
+     * Writes the objects to a file, one per line, for the API server's {@code --bootstrap-objects} flag.
      *
-     * @param pki
-     *            the cluster's certificates
-     * @param serverUrl
-     *            URL at which nodes reach the API server
-     * @param services
-     *            the addresses of Services
-     * @param update
-     *            whether a cluster that exists and tells nodes another URL is to tell this one
+     * @param pki the cluster's certificates
+     * @param serverUrl the URL at which nodes reach the API server
+     * @param services the service CIDRs
+     * @param update whether to overwrite the URL that an existing cluster publishes to nodes
      */
     public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update)
             throws IOException {
@@ -45,12 +41,12 @@ public final class BootstrapObjects {
                 .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update)));
     }
 
-    /** The same with the default StorageClass and its driver only. */
+    /** Writes only the default StorageClass and its CSIDriver. */
     public static void writeStorage(Path file) throws IOException {
         writeMatching(file, "\"apiVersion\":\"storage.k8s.io/");
     }
 
-    /** The same with only the binding that lets the API server use kubelets. */
+    /** Writes only the binding that lets the API server access kubelets. */
     public static void writeKubeletAccess(Path file) throws IOException {
         writeMatching(file, "\"myriad:kubelet-client\"");
     }

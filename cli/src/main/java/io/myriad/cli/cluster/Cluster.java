@@ -19,59 +19,51 @@ import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;
 
 /**
- * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} stores it.
+ * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} persists it.
  *
- * @param name
- *            its name
- * @param size
- *            how many of what
- * @param listen
- *            the address of the API servers
- * @param taint
- *            whether simulated nodes take only pods that tolerate them
- * @param extraFlags
- *            the user's flags for the services; relative paths in them begin at the directory
- * @param ports
- *            what its services listen on
- * @param directory
- *            where it lives
+ * @param size the number of nodes and of each service's replicas
+ * @param listen the address of the API servers
+ * @param taint whether simulated nodes are tainted
+ * @param extraFlags the user's flags for the services; relative paths are resolved against the directory
+ * @param ports the ports of its services
+ * @param directory its directory
  */
 public record Cluster(String name, ClusterSize size, String listen, boolean taint, ExtraFlags extraFlags, Ports ports,
         ClusterDirectory directory) {
-    /** Everything but the API servers listens on the loopback interface only. */
+    /** The loopback address, to which all services except the API servers are restricted. */
     public static final String ADDRESS = "127.0.0.1";
-    /** Nodes are called {@code node-0}, {@code node-1}, ... */
+    /** Nodes are named {@code node-0}, {@code node-1}, and so on. */
     public static final String NODE_NAME_PREFIX = "node-";
     private static final String SERVICE_RANGE_FLAG = "service-cluster-ip-range";
     private static final String IPV4_PODS = "10.128.0.0/9";
     private static final String IPV6_PODS = "fd00:10:128::/48";
-    /** The one process of a cluster that has one of each. */
+    /** The name of the single process of a cluster with one replica of each service. */
     public static final String ALL_IN_ONE = "all-in-one";
     private static final String ALL_IN_ONE_MAIN_CLASS = "io.myriad.allinone.AllInOneApplication";
 
-    /** The context, cluster and user in kubeconfig files. */
+    /** Returns the name of the context, cluster and user in kubeconfig files. */
     public String contextName() {
         return contextName(name);
     }
 
-    /** The context of a cluster of this name. */
+    /** Returns the context name for a cluster name. */
     public static String contextName(String clusterName) {
         return "myriad-" + clusterName;
     }
 
-    /** The same cluster with another size and other ports. */
+    /** Returns a copy with another size and other ports. */
     Cluster with(ClusterSize newSize, Ports newPorts) {
         return new Cluster(name, newSize, listen, taint, extraFlags, newPorts, directory);
     }
 
-    /** The same cluster with at least one instance of every service. */
+    /** Returns a copy with at least one instance of every service. */
     public Cluster withEveryService(RandomGenerator random) {
         ClusterSize full = new ClusterSize(Math.max(1, size.nodes()), size.stores(), size.apiservers(),
                 Math.max(1, size.controllers()), Math.max(1, size.schedulers()), size.separate());
         return with(full, ports.withPortsFor(components(full), listen, Set.of(), random));
     }
 
-    /** Whether a service has files or flags of the user's. */
+    /** Whether a service has user-supplied files or flags. */
     public boolean isConfigured(ServiceKind kind) {
         return !extraFlags.of(kind.key()).isEmpty()
                 || kind == ServiceKind.HOLLOW_NODES
@@ -79,21 +71,21 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
     }
 
-    /** What the cluster's certificates are for. */
+    /** Returns the hosts and names for which the cluster's certificates are issued. */
     public Pki.Request certificates() {
         return new Pki.Request(List.of(),
                 Stream.concat(Stream.of(listen), serviceRange().apiServerAddress().stream()).toList(),
                 apiServerUrls().getFirst(), contextName());
     }
 
-    /** The addresses of Services. */
+    /** Returns the service CIDRs. */
     public ServiceRange serviceRange() {
         return extraFlag(ServiceKind.APISERVER, SERVICE_RANGE_FLAG).map(ServiceRange::new).orElse(ServiceRange.DEFAULT);
     }
 
     /**
-     * The ranges of simulated pods if the cluster has IPv6: those of the controllers, or else one in the family of each
-     * Service range. Other clusters leave the choice to the nodes, whose own range has room for many more of them.
+     * Returns the cluster CIDRs of simulated pods if the cluster has IPv6: those of the controllers, or else one per IP
+     * family of the service CIDRs. Other clusters use the nodes' default range, which has room for many more nodes.
      */
     Optional<String> simulatedPodRanges() {
         return extraFlag(ServiceKind.CONTROLLER, "cluster-cidr")
@@ -104,13 +96,13 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 .filter(ranges -> ranges.contains(":"));
     }
 
-    /** The last value that the user has given for a flag. */
+    /** Returns the last value that the user gave for a flag. */
     private Optional<String> extraFlag(ServiceKind service, String flagName) {
         return extraFlags.of(service.key()).stream().filter(flag -> flag.name().equals(flagName))
                 .map(ExtraFlags.Flag::value).reduce((earlier, later) -> later);
     }
 
-    /** The same cluster with one more flag, which those of the user override. */
+    /** Returns a copy with an additional flag, unless the user has set it. */
     public Cluster withDefault(ServiceKind service, ExtraFlags.Flag flag) {
         Map<String, List<ExtraFlags.Flag>> flags = new HashMap<>(extraFlags.byService());
         if (!extraFlags.has(service.key(), flag.name())) {
@@ -119,12 +111,12 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         return new Cluster(name, size, listen, taint, new ExtraFlags(flags), ports, directory);
     }
 
-    /** All instances of all services, those that others depend on first. */
+    /** Returns all instances of all services, in dependency order. */
     public Stream<Component> components() {
         return Stream.of(ServiceKind.values()).flatMap(this::components);
     }
 
-    /** All instances of a service. */
+    /** Returns all instances of a service. */
     public Stream<Component> components(ServiceKind kind) {
         return components(size, kind);
     }
@@ -134,17 +126,17 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         return IntStream.rangeClosed(1, count).mapToObj(number -> new Component(kind, number, count));
     }
 
-    /** All instances that a cluster of a size has. */
+    /** Returns all instances of a cluster of the given size. */
     static Stream<Component> components(ClusterSize size) {
         return Stream.of(ServiceKind.values()).flatMap(kind -> components(size, kind));
     }
 
-    /** The instance that a user calls by this name. */
+    /** Returns the instance with the given name. */
     public Optional<Component> component(String componentName) {
         return components().filter(component -> component.name().equals(componentName)).findFirst();
     }
 
-    /** The flags of an instance. The user's replace the command's of the same names. */
+    /** Returns an instance's flags. The user's flags replace generated ones of the same name. */
     public List<String> flags(Component component) {
         String service = component.kind().key();
         return Stream.concat(
@@ -153,7 +145,10 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 extraFlags.of(service).stream().map(flag -> located(flag, component).toString())).toList();
     }
 
-    /** Replicas cannot share a log: each would rotate it. */
+    /**
+     * Resolves a flag's path against the cluster's directory. Each replica gets its own output file, since each would
+     * rotate a shared one.
+     */
     private ExtraFlags.Flag located(ExtraFlags.Flag flag, Component component) {
         if (!flag.namesInput() && !flag.namesOutput()) {
             return flag;
@@ -164,28 +159,28 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 : file);
     }
 
-    /** A port. */
+    /** Returns a port number of an instance. */
     public int port(Component component, Port port) {
         return ports.of(component, port);
     }
 
-    /** The HTTPS URL of a port. */
+    /** Returns the HTTPS URL of an instance's port. */
     public String url(Component component, Port port) {
         String address = component.kind() == ServiceKind.APISERVER && port == Port.SECURE ? listen : ADDRESS;
         return "https://" + address + ":" + port(component, port);
     }
 
-    /** Whether other machines reach the API servers, so that real nodes can join. */
+    /** Whether other machines can reach the API servers, so that real nodes can join. */
     public boolean isJoinable() {
         return !InetAddress.ofLiteral(listen).isLoopbackAddress();
     }
 
-    /** The API servers. */
+    /** Returns the URLs of the API servers. */
     public List<String> apiServerUrls() {
         return components(ServiceKind.APISERVER).map(server -> url(server, Port.SECURE)).toList();
     }
 
-    /** Names and main classes of the processes, those that others depend on first. */
+    /** Returns the cluster's processes, in dependency order. */
     public List<ProcessSpec> processes() {
         if (size.inOneProcess()) {
             return List.of(new ProcessSpec(ALL_IN_ONE, ALL_IN_ONE_MAIN_CLASS,
@@ -195,13 +190,16 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 flags(component), List.of(component))).toList();
     }
 
-    /** The process that an instance runs in. */
+    /** Returns the process that an instance runs in. */
     public ProcessSpec process(Component component) {
         return processes().stream().filter(process -> process.components().contains(component)).findFirst()
                 .orElseThrow();
     }
 
-    /** The names of the processes in the order in which they are stopped: groups that depend on the following ones, instances of a service together. */
+    /**
+     * Returns the process names in stop order. Each group depends on the following ones, and the processes of a group
+     * stop together.
+     */
     public List<List<String>> stopOrder() {
         if (size.inOneProcess()) {
             return List.of(List.of(ALL_IN_ONE));
@@ -218,14 +216,10 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /**
      * One operating system process of the cluster.
      *
-     * @param name
-     *            its name: the instance's, or {@link #ALL_IN_ONE}
-     * @param mainClass
-     *            the class that it runs
-     * @param arguments
-     *            its arguments
-     * @param components
-     *            what runs in it
+     * @param name the instance's name, or {@link #ALL_IN_ONE}
+     * @param mainClass its main class
+     * @param arguments its arguments
+     * @param components the instances that run in it
      */
     public record ProcessSpec(String name, String mainClass, List<String> arguments, List<Component> components) {}
 }

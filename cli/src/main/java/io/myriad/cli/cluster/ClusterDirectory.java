@@ -16,96 +16,95 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.cli.process.Supervisor;
 
 /**
- * The directory of one cluster. Only its owner can enter it.
+ * The directory of one cluster, accessible only to its owner.
  *
- * @param root
- *            {@code ~/.myriad/clusters/NAME}
+ * @param root {@code ~/.myriad/clusters/NAME}
  */
 public record ClusterDirectory(Path root) {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY = PosixFilePermissions
             .asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    /** The name of the cluster. */
+    /** Returns the name of the cluster. */
     public String name() {
         return String.valueOf(root.getFileName());
     }
 
-    /** The cluster's settings and ports; a directory without it is not a cluster. */
+    /** Returns the file with the cluster's settings and ports. A directory without it is not a cluster. */
     public Path state() {
         return root.resolve("cluster.yaml");
     }
 
-    /** Rules for what simulated pods do, if the cluster has any. */
+    /** Returns the optional file with the behavior rules for simulated pods. */
     public Path behavior() {
         return root.resolve("behavior.yaml");
     }
 
-    /** A KubeSchedulerConfiguration, if the cluster has one. */
+    /** Returns the optional KubeSchedulerConfiguration file. */
     public Path scheduling() {
         return root.resolve("scheduling.yaml");
     }
 
-    /** Copies of the files that the user's flags name. */
+    /** Returns the directory with copies of the files that the user's flags name. */
     Path files() {
         return root.resolve("files");
     }
 
-    /** Certificates and the kubeconfig files made from them. */
+    /** Returns the certificates and the kubeconfig files generated from them. */
     public Pki pki() {
         return new Pki(root.resolve("pki"));
     }
 
-    /** The stores' data, a directory each. */
+    /** Returns the parent of the store members' data directories. */
     public Path data() {
         return root.resolve("data");
     }
 
-    /** Logs, a file per process. */
+    /** Returns the log directory, which has one file per process. */
     public Path logs() {
         return root.resolve("logs");
     }
 
-    /** Pid files and what else the supervisor keeps. */
+    /** Returns the supervisor's directory, with the PID files. */
     public Path run() {
         return root.resolve("run");
     }
 
-    /** What the API servers make at their first start. */
+    /** Returns the file with the objects that the API servers create at startup. */
     public Path bootstrapObjects() {
         return root.resolve(BootstrapObjects.FILE);
     }
 
-    /** The arguments of the all-in-one process. */
+    /** Returns the arguments file of the all-in-one process. */
     public Path arguments() {
         return run().resolve("arguments");
     }
 
-    /** The log of a process. */
+    /** Returns the log file of a process. */
     public Path log(String process) {
         return logs().resolve(process + ".log");
     }
 
-    /** The supervisor of the cluster's processes. */
+    /** Returns the supervisor of the cluster's processes. */
     public Supervisor supervisor() {
         return new Supervisor(run(), logs());
     }
 
-    /** Is there until the cluster has been created as a whole. */
+    /** Returns the marker file that exists until the cluster is completely created. */
     private Path unfinished() {
         return root.resolve("unfinished");
     }
 
-    /** Whether this is what a creation left behind that was interrupted, or a deletion. */
+    /** Whether the directory is left over from an interrupted creation or deletion. */
     public boolean isRemnant() {
         return Files.exists(root) && (!Files.exists(state()) || Files.exists(unfinished()));
     }
 
-    /** The cluster has been created. */
+    /** Marks the cluster as completely created. */
     public void finish() throws IOException {
         Files.deleteIfExists(unfinished());
     }
 
-    /** Makes the directory of a new cluster. */
+    /** Creates the directory of a new cluster. */
     void create() throws IOException {
         Path parent = root.getParent();
         if (parent != null) {
@@ -116,19 +115,19 @@ public record ClusterDirectory(Path root) {
         prepare();
     }
 
-    /** Makes what must be there before processes start, and may have been tidied away since. */
+    /** Creates the subdirectories that the processes need, which may have been deleted since the last start. */
     public void prepare() throws IOException {
         for (Path directory : new Path[]{data(), logs(), run()}) {
             Files.createDirectories(directory, OWNER_ONLY);
         }
     }
 
-    /** Removes the directory and all in it. */
+    /** Deletes the directory recursively. */
     void delete() throws IOException {
         delete(root);
     }
 
-    /** Removes a directory of processes that have ended, and all in it; what vanishes meanwhile is no failure. */
+    /** Recursively deletes a directory whose processes have exited. Files that vanish concurrently are ignored. */
     public static void delete(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             return;

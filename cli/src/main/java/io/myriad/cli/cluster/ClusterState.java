@@ -22,51 +22,49 @@ import io.myriad.cli.settings.YamlNodes;
 import io.myriad.files.TextFile;
 
 /**
- * The state of a cluster in {@code cluster.yaml}.
+ * The persistent state of a cluster, in {@code cluster.yaml}.
  *
- * @param cluster
- *            the cluster
- * @param kubeconfig
- *            the file that its context was merged into
- * @param generation
- *            counts the changes of what runs; the all-in-one process reports the one it has come to
- * @param restarts
- *            by instance, the generation that asked for its last restart
- * @param origin
- *            the name in the file; it differs from the cluster's while the directory is a copy that has never been started
+ * @param kubeconfig the file that its context was merged into
+ * @param generation incremented on each change of the running services; the all-in-one process reports the one it has
+ *         applied
+ * @param restarts the generation of each instance's last requested restart
+ * @param origin the cluster name in the file; it differs from the directory's name in a copy that has never been
+ *         started
  */
 public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map<String, Integer> restarts,
         String origin) {
     private static final String FORMAT = "state.myriad.io/v1";
 
-    /** The state of a cluster on disk. */
     public ClusterState {
         restarts = Map.copyOf(restarts);
     }
 
-    /** The state of a cluster that is no copy. */
+    /** Creates the state of a cluster that is not a copy. */
     public ClusterState(Cluster cluster, Path kubeconfig, int generation, Map<String, Integer> restarts) {
         this(cluster, kubeconfig, generation, restarts, cluster.name());
     }
 
-    /** Whether the directory was copied or renamed, so that its ports and kubeconfig files are still another cluster's. */
+    /**
+     * Whether the directory was copied or renamed, so that its ports and kubeconfig files still belong to another
+     * cluster.
+     */
     public boolean isCopy() {
         return !origin.equals(cluster.name());
     }
 
-    /** The next generation, with another cluster. */
+    /** Returns the next generation, with a changed cluster. */
     public ClusterState with(Cluster changed) {
         return new ClusterState(changed, kubeconfig, generation + 1, restarts);
     }
 
-    /** The next generation, which restarts an instance. */
+    /** Returns the next generation, which restarts an instance. */
     public ClusterState withRestart(Component component) {
         Map<String, Integer> changed = new TreeMap<>(restarts);
         changed.put(component.name(), generation + 1);
         return new ClusterState(cluster, kubeconfig, generation + 1, changed);
     }
 
-    /** Writes it, all at once. */
+    /** Writes the state file atomically. */
     public void write() throws IOException {
         StringBuilder text = new StringBuilder(
                 "# Kept by the myriad command. Only extraFlags may be edited.\nformat: " + FORMAT + "\nname: "
@@ -93,10 +91,9 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
     }
 
     /**
-     * Reads it.
+     * Reads the state file.
      *
-     * @throws UserError
-     *             if it was written by a newer version or is damaged
+     * @throws UserError if it was written by a newer version or is corrupt
      */
     static ClusterState read(ClusterDirectory directory) {
         Path file = directory.state();

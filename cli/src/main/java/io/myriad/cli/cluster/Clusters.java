@@ -25,7 +25,7 @@ import io.myriad.files.TextFile;
  * The clusters on this machine: the directories under {@code ~/.myriad/clusters}, or {@code $MYRIAD_HOME/clusters}.
  */
 public final class Clusters {
-    /** Below 48 MiB the store takes nothing new. */
+    /** The free disk space that a new cluster needs. Below 48 MiB the store rejects new data. */
     private static final long NEEDED_BYTES = 64L << 20;
 
     private final Path directory;
@@ -34,7 +34,7 @@ public final class Clusters {
         this.directory = directory;
     }
 
-    /** The clusters of a user. */
+    /** Returns the current user's clusters. */
     public static Clusters of(Map<String, String> environment) {
         String home = environment.get("MYRIAD_HOME");
         Path root = home == null || home.isEmpty()
@@ -43,7 +43,7 @@ public final class Clusters {
         return new Clusters(root.resolve("clusters"));
     }
 
-    /** The names of all clusters, sorted. */
+    /** Returns the sorted names of all clusters. */
     public List<String> names() throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
@@ -54,7 +54,7 @@ public final class Clusters {
         }
     }
 
-    /** The names of all clusters and of what is left of others, sorted. */
+    /** Returns the sorted names of all clusters, including partially created or deleted ones. */
     public List<String> namesWithRemnants() throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
@@ -65,7 +65,7 @@ public final class Clusters {
         }
     }
 
-    /** Whether an entry of the directory is a symbolic link to another one. */
+    /** Whether an entry of the directory is a symbolic link to another entry. */
     private boolean isAlias(Path entry) {
         try {
             return Files.isSymbolicLink(entry) && directory.toRealPath().equals(entry.toRealPath().getParent());
@@ -74,21 +74,20 @@ public final class Clusters {
         }
     }
 
-    /** The key of the user in all their clusters. */
+    /** Returns the user's key, which all their clusters share. */
     public UserKey userKey() {
         return new UserKey(directory.resolveSibling("user.key"));
     }
 
-    /** Whether there is a cluster of this name. */
+    /** Whether a cluster with this name exists. */
     public boolean exists(String name) {
         return Files.exists(directory(name).root());
     }
 
     /**
-     * Makes sure that a cluster of this name can be created.
+     * Checks that a cluster with this name can be created.
      *
-     * @throws UserError
-     *             if there is one already
+     * @throws UserError if it already exists
      */
     public void requireFree(String name) {
         if (exists(name) && !directory(name).isRemnant()) {
@@ -99,13 +98,12 @@ public final class Clusters {
     }
 
     /**
-     * Makes sure that there is room for a new cluster: its store would start all the same, and then refuse every object.
+     * Checks that there is disk space for a new cluster. Without it the store would start, but reject every write.
      *
-     * @throws UserError
-     *             if the disk is as good as full
+     * @throws UserError if the disk is nearly full
      */
     public void requireSpace() throws IOException {
-        // The directory above has the locks, so it exists.
+        // The parent directory holds the locks, so it exists.
         Path existing = Files.exists(directory) ? directory : directory.resolveSibling("");
         requireSpace(Files.getFileStore(existing).getUsableSpace());
     }
@@ -118,16 +116,15 @@ public final class Clusters {
         }
     }
 
-    /** The directory of a cluster, which need not be there. */
+    /** Returns a cluster's directory, which need not exist. */
     public ClusterDirectory directory(String name) {
         return new ClusterDirectory(directory.resolve(name));
     }
 
     /**
-     * Reads a cluster.
+     * Loads a cluster's state.
      *
-     * @throws UserError
-     *             if there is none of this name
+     * @throws UserError if it does not exist
      */
     public ClusterState load(String name) throws IOException {
         if (!Files.exists(directory(name).state())) {
@@ -139,10 +136,9 @@ public final class Clusters {
     }
 
     /**
-     * Reads a cluster that has to be running.
+     * Loads the state of a cluster that must be running.
      *
-     * @throws UserError
-     *             if there is none of this name, or it is stopped
+     * @throws UserError if it does not exist or is stopped
      */
     public ClusterState loadRunning(String name) throws IOException {
         ClusterState state = load(name);
@@ -153,18 +149,15 @@ public final class Clusters {
     }
 
     /**
-     * Makes the directory of a new cluster and writes its state.
+     * Creates the directory of a new cluster and writes its state.
      *
-     * @param kubeconfig
-     *            the file that its context will be merged into
-     * @param random
-     *            where the choice of ports comes from
-     * @throws UserError
-     *             if the name is taken; nothing has been changed then
+     * @param kubeconfig the file that its context will be merged into
+     * @param random used to choose ports
+     * @throws UserError if the name is taken, in which case nothing is changed
      */
     public ClusterState create(ClusterSettings settings, Path kubeconfig, RandomGenerator random) throws IOException {
         ClusterDirectory cluster = directory(settings.name());
-        // Two clusters that are created at the same moment must not choose the same ports.
+        // The global lock keeps concurrently created clusters from choosing the same ports.
         requireFree(settings.name());
         String behavior = settings.behavior().isEmpty() ? "" : TextFile.read(Path.of(settings.behavior()));
         String scheduling = settings.scheduling().isEmpty() ? "" : TextFile.read(Path.of(settings.scheduling()));
@@ -204,7 +197,7 @@ public final class Clusters {
         return state;
     }
 
-    /** The same cluster with another number of nodes, and with ports for what it did not have before. */
+    /** Returns the cluster with another size, and with ports for its new instances. */
     public Cluster resized(Cluster cluster, ClusterSize size, RandomGenerator random) throws IOException {
         try (Lock allPorts = lock("")) {
             Ports ports = cluster.ports().withPortsFor(Cluster.components(size), cluster.listen(), takenPorts(),
@@ -214,10 +207,10 @@ public final class Clusters {
     }
 
     /**
-     * Makes a copied or renamed directory a cluster of its own. It gets new ports if another cluster has its ports.
+     * Turns a copied or renamed directory into an independent cluster. It gets new ports if another cluster uses its
+     * ports.
      *
-     * @throws UserError
-     *             if it needs new ports and has several store members, whose data contain each other's ports
+     * @throws UserError if it needs new ports but has several store members, whose data contains the peer ports
      */
     public ClusterState adopt(ClusterState copy, RandomGenerator random) throws IOException {
         Cluster cluster = copy.cluster();
@@ -234,20 +227,20 @@ public final class Clusters {
                     ? cluster
                     : cluster.with(cluster.size(),
                             Ports.none().withPortsFor(cluster.components(), cluster.listen(), takenPorts(), random)));
-            // First, so that an interrupted command leaves a copy and not a cluster with the original's address.
+            // First, so that an interrupted command leaves a copy rather than a cluster with the original's address.
             cluster.directory().pki().deleteKubeconfigs();
             adopted.write();
             return adopted;
         }
     }
 
-    /** Ends whatever runs in a cluster's directory and removes it, without having to understand what is in it. */
+    /** Stops all processes of a cluster's directory and deletes it, without reading its state. */
     public void discard(String name) throws IOException {
         directory(name).supervisor().stop(List.of(), Duration.ZERO);
         delete(name);
     }
 
-    /** Removes a cluster's directory; its processes have been stopped before. */
+    /** Deletes a cluster's directory. Its processes must already be stopped. */
     public void delete(String name) throws IOException {
         directory(name).delete();
     }
@@ -264,19 +257,17 @@ public final class Clusters {
             try {
                 states.add(ClusterState.read(directory(name)));
             } catch (UserError unreadable) {
-                // Another cluster's damage is no reason not to create this one; ports in use are noticed anyway.
+                // Another cluster's corrupt state must not block this one; ports in use are detected anyway.
             }
         }
         return states;
     }
 
     /**
-     * Takes the lock under which a cluster is changed.
+     * Acquires the lock that guards changes to a cluster.
      *
-     * @param name
-     *            the cluster; empty: the lock over all of them
-     * @throws UserError
-     *             if another process has it, or the name is a link to another cluster
+     * @param name the cluster's name, or empty for the global lock
+     * @throws UserError if another process holds it, or the name is a link to another cluster
      */
     public Lock lock(String name) throws IOException {
         Path root = directory(name).root();
@@ -295,7 +286,7 @@ public final class Clusters {
         return new Lock(channel);
     }
 
-    /** A lock that is held until it is closed, or until the process ends. */
+    /** A file lock, held until it is closed or the process exits. */
     public static final class Lock implements AutoCloseable {
         private final FileChannel channel;
 

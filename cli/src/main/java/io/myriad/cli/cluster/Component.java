@@ -3,16 +3,13 @@ package io.myriad.cli.cluster;
 /**
  * One instance of a service in a cluster.
  *
- * @param kind
- *            which service
- * @param number
- *            which of its instances, from 1
- * @param count
- *            how many there are
+ * @param kind the service
+ * @param number the instance's number, from 1
+ * @param count the number of instances of the service
  */
 public record Component(ServiceKind kind, int number, int count) {
 
-    /** What the user calls it: {@code store} where there is one, {@code store-2} where there are several. */
+    /** Returns the instance's name: {@code store} for a single instance, {@code store-2} for one of several. */
     public String name() {
         return count == 1 ? kind.key() : kind.key() + "-" + number;
     }

@@ -31,7 +31,10 @@ import io.myriad.files.TextFile;
  * starts without the originals, and a backup of its directory has its encryption keys.
  */
 final class FlagFiles {
-    /** Keys of admission configurations and kubeconfigs whose values are files, relative to the one that names them. */
+    /**
+     * The keys in admission configurations and kubeconfigs whose values are paths, relative to the file that contains
+     * them.
+     */
     private static final Set<String> REFERENCES = Set.of("path", "kubeConfigFile", "certificate-authority",
             "client-certificate", "client-key", "tokenFile");
 
@@ -69,7 +72,7 @@ final class FlagFiles {
     private static void copyWithReferences(Path source, Path copy, Path directory) throws IOException {
         Files.createDirectories(copy.resolveSibling(""));
         Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        // As a stream, since the source may be a pipe.
+        // Copy as a stream, since the source may be a pipe.
         try (InputStream in = Files.newInputStream(source); OutputStream out = Files.newOutputStream(copy)) {
             in.transferTo(out);
         }
@@ -92,7 +95,7 @@ final class FlagFiles {
             Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
             YamlNodes.documents(file, TextFile.read(file)).forEach(document -> collect(document, visited, paths));
         } catch (IOException | UserError | InvalidPathException notYaml) {
-            // A key or a snapshot names no files; whether a file is valid is for its service to say.
+            // Keys and snapshots reference no files, and validating a file is left to its service.
         }
         return paths;
     }

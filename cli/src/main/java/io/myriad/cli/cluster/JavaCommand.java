@@ -14,47 +14,54 @@ import com.sun.management.OperatingSystemMXBean;
 import io.myriad.cli.settings.ClusterSize;
 
 /**
- * How a service's JVM is started: from the jars of one build, with an ahead-of-time cache, and with flags that fit the cluster's size.
+ * The JVM command line of a service: the jars of one build, an ahead-of-time cache, and flags that suit the cluster's
+ * size.
  *
- * <p>
- * How much memory a process may take follows from the machine, not from the number of nodes: what a cluster stores is its users' choice. It takes no more than it needs.
+ * <p>A process's heap limit depends on the machine's memory, not on the number of nodes, since users decide how much a
+ * cluster stores. The heap grows only as needed.
  *
- * <p>
- * A small cluster is about starting fast and being small: the first compiler only, which was measured to halve the time to start, and G1, which takes a quarter
- * less memory than ZGC then. A large one is about throughput and short pauses, so it gets all of the JVM, and ZGC, which gives memory back ({@code HeapSizer}).
+ * <p>A small cluster is tuned for startup time and footprint: only the C1 compiler, which was measured to halve the
+ * startup time, and G1, which then needs a quarter less memory than ZGC. A large cluster is tuned for throughput and
+ * short pauses: tiered compilation with C2, and ZGC, which returns memory to the system ({@code HeapSizer}).
  *
- * @param java
- *            the program
- * @param build
- *            the directory with the jars, {@code services.jvmargs} and the cache
+ * @param java the java executable
+ * @param build the directory with the jars, {@code services.jvmargs} and the cache
  */
 public record JavaCommand(Path java, Path build) {
     /** The largest number of nodes for which a cluster counts as small. */
     public static final int SMALL_CLUSTER_NODES = 200;
     /**
-     * Up to so many nodes, services in processes of their own get the first compiler only. The second one does the same work in each of them, which was measured to take
-     * half of all processor time until tens of thousands of pods have been started. Those that answer no requests of other services get the small clusters' collector as
-     * well: it takes less processor time beside that compiler's code.
+     * Up to this many nodes, services in separate processes use only the C1 compiler. C2 repeats the same work in each
+     * of them, which was measured to take half of all CPU time until tens of thousands of pods have started. Services
+     * that serve no other service also use G1, which needs less CPU time with C1-compiled code.
      */
     private static final int FIRST_COMPILER_NODES = 2_000;
-    /** Less inlining: the compiler is a third of all work at a start, and this saves a fifth of it. */
+    /**
+     * C1 only, with less inlining: compilation is a third of the CPU time at startup, and this saves a fifth of that.
+     */
     private static final List<String> FIRST_COMPILER = List.of("-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12");
-    /** What all heaps of a cluster may take of the machine's memory together, in percent. */
+    /** The percentage of the machine's memory that all heaps of a cluster may use together. */
     private static final int HEAP_PERCENT = 60;
-    /** What every process gets, also on the smallest machine. */
+    /** The lower bound of a process's heap limit, even on the smallest machine. */
     private static final long MIN_HEAP_MEBIBYTES = 320;
     private static final String LOAD_HEAP = "-Xmx1g";
-    /** The collector's own tables take hundreds of megabytes under load, which the C library would keep afterwards. */
+    /**
+     * ZGC, with native heap trimming: its own tables take hundreds of megabytes under load, which the C library would
+     * otherwise retain.
+     */
     private static final List<String> COLLECTOR = List.of("-XX:+UseZGC", "-XX:ZUncommitDelay=15",
             "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
-    /** References are as long as with the other collector, since both use one cache. */
+    /** G1 without compressed oops, like ZGC, since both use the same ahead-of-time cache. */
     private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:-UseCompressedOops",
             "-XX:G1PeriodicGCInterval=20000");
-    /** The JVM's own choices follow the machine's size, and make a small cluster large on a large machine; or have it collect all the time while it starts. */
+    /**
+     * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
+     * machine or cause constant collections during startup.
+     */
     private static final List<String> SMALL_HEAP = List.of("-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
             "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30");
 
-    /** The java program and the build that this command itself was started from. */
+    /** Returns the java executable and the build that this command was started from. */
     public static JavaCommand ofThisProcess() {
         String build = System.getProperty("myriad.build");
         if (build == null) {
@@ -63,7 +70,7 @@ public record JavaCommand(Path java, Path build) {
         return new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"), Path.of(build));
     }
 
-    /** The command line of a process of a cluster. */
+    /** Returns the command line of a cluster's process. */
     public List<String> of(Cluster.ProcessSpec process, ClusterSize size) {
         return of(process, size, machineMebibytes());
     }
@@ -87,17 +94,17 @@ public record JavaCommand(Path java, Path build) {
         return command;
     }
 
-    /** The word of a command line that says which build the program is from. */
+    /** Returns the {@code @argfile} argument, which identifies a command line's build. */
     public String flagsFile() {
         return "@" + build.resolve("services.jvmargs");
     }
 
-    /** The {@code myriad} command of this build, without its arguments. */
+    /** Returns the command line of this build's {@code myriad} command, without arguments. */
     public List<String> ofCommand() {
         return List.of(java.toString(), "@" + build.resolve("cli.jvmargs"), "io.myriad.cli.Myriad");
     }
 
-    /** The program with this build's flags and further ones, without a main class. */
+    /** Returns the java command with this build's flags and the given ones, without a main class. */
     public List<String> start(List<String> jvmFlags) {
         List<String> command = new ArrayList<>(List.of(java.toString(), flagsFile()));
         command.addAll(jvmFlags);
@@ -105,22 +112,23 @@ public record JavaCommand(Path java, Path build) {
     }
 
     /**
-     * The program that loads a server, without its arguments. The command's classes come behind the services' libraries, which have a cache in this order.
+     * Returns the command line of the load generator, without arguments. The CLI's classes follow the services'
+     * libraries, because the cache requires that class path order.
      *
-     * @param interactive whether its errors go to a terminal that can move its cursor
+     * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofLoad(boolean interactive) throws IOException {
         String classPath = Files.readString(build.resolve("classpath")).strip() + File.pathSeparator
                 + System.getProperty("java.class.path");
         List<String> flags = new ArrayList<>(COLLECTOR);
-        flags.add(FIRST_COMPILER.getFirst()); // the second one would take half of its time, from the server's cores
+        flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
         List<String> command = new ArrayList<>(start(flags));
         command.add("io.myriad.cli.bench.Bench");
         return command;
     }
 
-    /** The flags of a small process, such as a service that somebody starts by itself, but for the limit of its heap. */
+    /** Returns the JVM flags of a small process, such as a standalone service, without a heap limit. */
     public static List<String> smallProcessFlags() {
         return Stream.concat(SMALL_COLLECTOR.stream(), FIRST_COMPILER.stream()).toList();
     }

@@ -8,15 +8,14 @@ import java.util.stream.Collectors;
 
 import io.myriad.cli.error.UserError;
 
-/** The addresses of this machine. */
+/** Checks addresses against this machine's network interfaces. */
 public final class LocalAddress {
     private LocalAddress() {}
 
     /**
-     * Makes sure that a server can listen at an address.
+     * Checks that a server can listen on an address.
      *
-     * @throws UserError
-     *             naming the addresses that there are, if this machine does not have it
+     * @throws UserError listing this machine's addresses, if it does not have this one
      */
     public static void require(String address) {
         try {
@@ -26,7 +25,7 @@ public final class LocalAddress {
                         "the API server cannot listen on " + address + ": this machine has the addresses " + all());
             }
         } catch (SocketException unknown) {
-            // The API server will find out.
+            // The API server reports the problem if it cannot bind.
         }
     }
 

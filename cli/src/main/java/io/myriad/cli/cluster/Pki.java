@@ -28,11 +28,10 @@ import io.myriad.certificates.Pem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A cluster's certificates, in the layout that kubeadm uses: three authorities (cluster, store, front proxy), a certificate per server and client, the key pair that
- * signs service accounts' tokens, and a kubeconfig file per client of the API.
+ * A cluster's PKI, in kubeadm's layout: three certificate authorities (cluster, store, front proxy), a certificate for
+ * each server and client, the key pair for service account tokens, and a kubeconfig file for each API client.
  *
- * @param directory
- *            where the files are
+ * @param directory the directory of the files
  */
 public record Pki(Path directory) {
     private static final String API_SERVICE_ADDRESS = ServiceRange.DEFAULT.apiServerAddress().orElseThrow();
@@ -40,16 +39,18 @@ public record Pki(Path directory) {
     private static final List<String> API_SERVICE_NAMES = List.of("kubernetes", "kubernetes.default",
             "kubernetes.default.svc",
             "kubernetes.default.svc.cluster.local", API_SERVICE_ADDRESS);
-    /** What is left of a certificate when it is renewed; a running cluster must not outlive it unnoticed. */
+    /**
+     * A certificate is renewed when less than this validity remains, so that it does not expire in a running cluster.
+     */
     private static final Duration RENEWAL = Duration.ofDays(90);
 
-    /** Who signs. */
+    /** The certificate authorities. */
     public enum Authority {
-        /** Servers and clients of the API. */
+        /** Signs the certificates of API servers and their clients. */
         CLUSTER("ca", "myriad-ca"),
-        /** The store's members and its clients. */
+        /** Signs the certificates of store members and their clients. */
         STORE("etcd/ca", "myriad-store-ca"),
-        /** Proxies in front of the API server that authenticate users for it. */
+        /** Signs the client certificates of authenticating proxies. */
         FRONT_PROXY("front-proxy-ca", "myriad-front-proxy-ca");
 
         private final String file;
@@ -61,31 +62,31 @@ public record Pki(Path directory) {
         }
     }
 
-    /** Who is identified. The names of the API's clients are those that the bootstrap roles are bound to. */
+    /** The identities that get a certificate. API clients have the user names that the bootstrap roles are bound to. */
     public enum Identity {
-        /** The store's API. */
+        /** The store's serving certificate. */
         STORE_SERVER("etcd/server", Authority.STORE, Usage.PEER, "myriad-store"),
-        /** The store's members among themselves. */
+        /** The store's peer certificate. */
         STORE_PEER("etcd/peer", Authority.STORE, Usage.PEER, "myriad-store-peer"),
-        /** The API server at the store. */
+        /** The API server as a client of the store. */
         STORE_CLIENT("apiserver-etcd-client", Authority.STORE, Usage.CLIENT, "kube-apiserver-etcd-client"),
-        /** The API server. */
+        /** The API server's serving certificate. */
         APISERVER("apiserver", Authority.CLUSTER, Usage.API_SERVER, "kube-apiserver"),
-        /** The controllers, the scheduler and the simulated nodes as servers. */
+        /** The serving certificate of the controllers, the scheduler and the simulated nodes. */
         COMPONENT("component", Authority.CLUSTER, Usage.SERVER, "myriad-component"),
-        /** The API server at kubelets; its user has the role {@code system:kubelet-api-admin}. */
+        /** The API server as a client of kubelets; its user has the role {@code system:kubelet-api-admin}. */
         KUBELET_CLIENT("apiserver-kubelet-client", Authority.CLUSTER, Usage.CLIENT, "kube-apiserver-kubelet-client"),
-        /** The API server at extension API servers. */
+        /** The API server as a client of extension API servers. */
         FRONT_PROXY_CLIENT("front-proxy-client", Authority.FRONT_PROXY, Usage.CLIENT, "front-proxy-client"),
         /** The user who created the cluster. */
         ADMIN("admin", Authority.CLUSTER, Usage.API_CLIENT, "kubernetes-admin", "system:masters"),
-        /** The controllers. */
+        /** The controllers as an API client. */
         CONTROLLER("controller-manager", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-controller-manager"),
-        /** The scheduler. */
+        /** The scheduler as an API client. */
         SCHEDULER("scheduler", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-scheduler"),
-        /** Prometheus; the group may read metrics. */
+        /** Prometheus, whose group may read metrics. */
         MONITORING("monitoring", Authority.CLUSTER, Usage.API_CLIENT, "myriad:monitoring", "system:monitoring"),
-        /** The process that plays all nodes; see {@code docs/design/identities.md}. */
+        /** The process that simulates all nodes; see {@code docs/design/identities.md}. */
         HOLLOW_NODES("hollow-nodes", Authority.CLUSTER, Usage.API_CLIENT, "myriad:hollow-nodes", "myriad:hollow-nodes");
 
         private final String file;
@@ -102,7 +103,7 @@ public record Pki(Path directory) {
             this.groups = List.of(groups);
         }
 
-        /** The name in its certificate. */
+        /** Returns the common name in its certificate. */
         public String commonName() {
             return commonName;
         }
@@ -113,86 +114,87 @@ public record Pki(Path directory) {
     }
 
     /**
-     * What the certificates are made for.
+     * The hosts and names for which certificates and kubeconfig files are generated.
      *
-     * @param storeHosts
-     *            names and addresses of the stores, beside those of the loopback interface
-     * @param apiServerHosts
-     *            names and addresses of the API servers, beside those of the loopback interface and of the service {@code kubernetes}
-     * @param serverUrl
-     *            URL of the API server for the kubeconfig files
-     * @param contextName
-     *            the context's name in them
+     * @param storeHosts the host names and IPs of the stores, in addition to the loopback ones
+     * @param apiServerHosts the host names and IPs of the API servers, in addition to those of the loopback interface
+     *         and of the {@code kubernetes} Service
+     * @param serverUrl the API server URL in the kubeconfig files
+     * @param contextName the context name in the kubeconfig files
      */
     public record Request(List<String> storeHosts, List<String> apiServerHosts, String serverUrl, String contextName) {}
 
-    /** An authority's certificate. */
+    /** Returns the path of a CA's certificate. */
     public Path certificate(Authority authority) {
         return directory.resolve(authority.file + ".crt");
     }
 
-    /** An authority's private key. */
+    /** Returns the path of a CA's private key. */
     Path key(Authority authority) {
         return directory.resolve(authority.file + ".key");
     }
 
-    /** The hash of an authority's public key, as {@code kubeadm join} takes it: {@code sha256:...}. */
+    /** Returns the hash of a CA's public key in the format of {@code kubeadm join}: {@code sha256:...}. */
     public String publicKeyHash(Authority authority) throws IOException {
         try {
             byte[] key = Pem.readCertificate(certificate(authority)).getPublicKey().getEncoded();
             return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // Every JDK has it.
+            throw new IllegalStateException(e); // Every JDK supports SHA-256.
         }
     }
 
-    /** An identity's certificate. */
+    /** Returns the path of an identity's certificate. */
     public Path certificate(Identity identity) {
         return directory.resolve(identity.file + ".crt");
     }
 
-    /** An identity's private key. */
+    /** Returns the path of an identity's private key. */
     public Path key(Identity identity) {
         return directory.resolve(identity.file + ".key");
     }
 
-    /** The kubeconfig file of a client of the API. */
+    /** Returns the path of an API client's kubeconfig file. */
     public Path kubeconfig(Identity identity) {
         return directory.resolve(identity.file + ".conf");
     }
 
-    /** The private key that signs service accounts' tokens. */
+    /** Returns the path of the private key that signs service account tokens. */
     public Path serviceAccountKey() {
         return directory.resolve("sa.key");
     }
 
-    /** The public key that verifies them. */
+    /** Returns the path of the public key that verifies service account tokens. */
     public Path serviceAccountPublicKey() {
         return directory.resolve("sa.pub");
     }
 
     /**
-     * Makes what is not there, and renews certificates that end within three months, have not begun, or lack a host. An authority is replaced only when it is not valid itself, and all that it has
-     * signed with it; the service accounts' keys never are: others rely on them.
+     * Generates missing files, and renews certificates that expire within three months, are not yet valid, or lack a
+     * host. A CA is replaced only if it is invalid itself, together with every certificate that it signed. The service
+     * account keys are never replaced, since issued tokens depend on them.
      */
     public void ensure(Request request, InstantSource clock) throws IOException {
         ensureServices(request, clock);
         ensureUser(request, clock, KeyPairs::generateRsa);
     }
 
-    /** Deletes the kubeconfig files, which name a server and a context, so that {@link #ensure} writes them anew. */
+    /**
+     * Deletes the kubeconfig files, which contain the server URL and context name, so that {@link #ensure} regenerates
+     * them.
+     */
     void deleteKubeconfigs() throws IOException {
         for (Identity identity : Identity.values()) {
             Files.deleteIfExists(kubeconfig(identity));
         }
     }
 
-    /** Where the user's keys come from. */
+    /** Supplies the user's key pair. */
     public interface KeySource {
         KeyPair keys() throws IOException;
     }
 
-    /** The part of {@link #ensure} that the services need. */
+    /** Performs the part of {@link #ensure} that the services need. */
     public void ensureServices(Request request, InstantSource clock) throws IOException {
         Files.createDirectories(directory.resolve("etcd"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -214,8 +216,9 @@ public record Pki(Path directory) {
     }
 
     /**
-     * The other part: what the user who created the cluster needs. A new key takes up to two seconds, which services need
-     * not wait for. After {@link #ensureServices}; no two threads may be here at a time.
+     * Performs the part of {@link #ensure} for the user who created the cluster. Generating a key takes up to two
+     * seconds, which the services need not wait for. Call it after {@link #ensureServices}, and from one thread at a
+     * time.
      */
     public void ensureUser(Request request, InstantSource clock, KeySource keys) throws IOException {
         if (needsIssue(Identity.ADMIN, request, clock)) {
@@ -223,7 +226,7 @@ public record Pki(Path directory) {
             Credential user = authority.issueUser(keys.keys(), Identity.ADMIN.commonName, Identity.ADMIN.groups);
             write(Identity.ADMIN, user, authority, request);
         }
-        // Earlier releases wrote no namespace, without which fabric8's client has none.
+        // Add the namespace to kubeconfigs from earlier releases, since fabric8's client has no default for it.
         String cluster = "    cluster: " + request.contextName() + "\n";
         String text = Files.readString(kubeconfig(Identity.ADMIN));
         if (!text.contains("namespace:") && text.contains(cluster)) {
@@ -267,7 +270,7 @@ public record Pki(Path directory) {
         }
     }
 
-    /** What is wrong with the validity of the certificates, in words; empty when nothing is. */
+    /** Returns a message about an expired or not yet valid certificate; empty if all are valid. */
     public Optional<String> invalid(Instant now) throws IOException {
         List<Path> certificates = new ArrayList<>();
         for (Authority authority : Authority.values()) {
@@ -298,7 +301,7 @@ public record Pki(Path directory) {
         };
     }
 
-    /** The names and addresses under which a server is reached; none for a client. */
+    /** Returns the subject alternative names of a server; none for a client. */
     private static List<String> hosts(Identity identity, Request request) {
         return switch (identity.usage) {
             case PEER -> join(LOOPBACK, request.storeHosts());
@@ -316,7 +319,7 @@ public record Pki(Path directory) {
         }
     }
 
-    /** A kubeconfig file with everything in it, so that it can be copied elsewhere. */
+    /** Renders a self-contained kubeconfig, which can be copied to another machine. */
     private static String kubeconfig(Credential credential, CertificateAuthority authority, Request request) {
         String name = request.contextName();
         return """

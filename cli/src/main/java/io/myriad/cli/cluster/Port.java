@@ -2,18 +2,18 @@ package io.myriad.cli.cluster;
 
 import java.util.Locale;
 
-/** What a service listens on. */
+/** The kinds of port that a service listens on. */
 public enum Port {
-    /** The store's API, gRPC and HTTP over TLS. */
+    /** The store's client API: gRPC and HTTP over TLS. */
     CLIENT,
-    /** The store's members among themselves. */
+    /** The store's peer port. */
     PEER,
-    /** HTTPS with upstream's endpoints: the API itself in the API server, health and metrics in the others. */
+    /** HTTPS with upstream's endpoints: the API in the API server, health and metrics in the other services. */
     SECURE,
-    /** Actuator: plain HTTP, on the loopback interface only. */
+    /** The Actuator: plain HTTP, on the loopback interface only. */
     MANAGEMENT;
 
-    /** Its name in tables and files. */
+    /** Returns the name used in tables and files. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }

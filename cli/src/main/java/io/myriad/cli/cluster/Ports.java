@@ -17,41 +17,34 @@ import java.util.stream.Stream;
 import io.myriad.cli.error.UserError;
 
 /**
- * The ports of a cluster. They are chosen once, when it is created, so that its addresses stay the same over restarts.
+ * The ports of a cluster. They are chosen once, at creation, so that its addresses survive restarts.
  *
- * <p>
- * They are taken from below the range in which operating systems choose ports for outgoing connections (32768 and up on Linux, 49152 and up elsewhere): one of those
- * could occupy the port of a stopped cluster at any time.
+ * <p>They lie below the ephemeral port range (from 32768 on Linux, from 49152 elsewhere), because an outgoing
+ * connection could otherwise occupy the port of a stopped cluster.
  *
- * @param numbers
- *            port numbers by {@code component/port}
+ * @param numbers the port numbers by {@code component/port}
  */
 public record Ports(Map<String, Integer> numbers) {
     private static final int FIRST = 20_000;
     private static final int LAST = 32_767;
     private static final int ATTEMPTS = 10_000;
 
-    /** Ports by {@code component/port}. */
     public Ports {
         numbers = Map.copyOf(numbers);
     }
 
-    /** No ports. */
+    /** Returns an empty set of ports. */
     public static Ports none() {
         return new Ports(Map.of());
     }
 
     /**
-     * Adds ports for the instances that have none.
+     * Returns a copy with ports for the instances that have none.
      *
-     * @param components
-     *            instances, with or without ports
-     * @param listen
-     *            the address of the API servers
-     * @param taken
-     *            ports of other clusters, running or not
-     * @param random
-     *            where the choice comes from
+     * @param components the instances, with or without ports
+     * @param listen the address of the API servers
+     * @param taken the ports of other clusters, running or not
+     * @param random used to choose ports
      */
     Ports withPortsFor(Stream<Component> components, String listen, Set<Integer> taken, RandomGenerator random) {
         Map<String, Integer> all = new TreeMap<>(numbers);
@@ -65,12 +58,12 @@ public record Ports(Map<String, Integer> numbers) {
         return new Ports(all);
     }
 
-    /** Whether a port is among both. */
+    /** Whether the two sets share a port. */
     boolean overlap(Ports other) {
         return !Collections.disjoint(numbers.values(), other.numbers.values());
     }
 
-    /** So many ports of the loopback interface that nobody uses now. */
+    /** Returns the given number of currently free loopback ports. */
     public static List<Integer> free(int count, RandomGenerator random) {
         Set<Integer> occupied = new TreeSet<>();
         return IntStream.range(0, count).mapToObj(any -> choose(Cluster.ADDRESS, occupied, random)).toList();
@@ -87,14 +80,14 @@ public record Ports(Map<String, Integer> numbers) {
         throw new UserError("no free port found between " + FIRST + " and " + LAST);
     }
 
-    /** Whether nobody listens on a port, neither of the loopback interface nor of another address. */
+    /** Whether a port is free on both the loopback interface and the given address. */
     private static boolean isFree(String listen, int port) {
         return canListen(Cluster.ADDRESS, port) && (listen.equals(Cluster.ADDRESS) || canListen(listen, port));
     }
 
     private static boolean canListen(String address, int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            // Connections of an earlier listener that are still closing do not occupy the port for a new one.
+            // Connections of an earlier listener in TIME_WAIT must not count as occupying the port.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(address, port));
             return true;
@@ -104,10 +97,9 @@ public record Ports(Map<String, Integer> numbers) {
     }
 
     /**
-     * One port of the cluster that somebody else occupies, as {@code component/port number}.
+     * Returns the first of the cluster's ports that another process occupies, as {@code component/port number}.
      *
-     * @param listen
-     *            the address of the API servers
+     * @param listen the address of the API servers
      */
     public Optional<String> firstOccupied(String listen) {
         return new TreeMap<>(numbers).entrySet().stream().filter(entry -> !isFree(listen, entry.getValue()))

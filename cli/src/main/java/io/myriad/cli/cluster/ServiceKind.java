@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import io.myriad.cli.settings.ClusterSize;
 
 /**
- * The services of a cluster with their main classes and flags, in the order of their dependencies: each depends on
- * those before it, and is stopped before them.
+ * The services of a cluster with their main classes and flags, in dependency order: each depends on those before it,
+ * and is stopped before them.
  */
 public enum ServiceKind {
-    /** etcd's part. */
+    /** The replacement for etcd. */
     STORE("store", "io.myriad.store.StoreApplication", 25, List.of(Port.CLIENT, Port.PEER, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
@@ -40,12 +40,12 @@ public enum ServiceKind {
                     "--peer-cert-file=" + pki.certificate(Pki.Identity.STORE_PEER),
                     "--peer-key-file=" + pki.key(Pki.Identity.STORE_PEER),
                     "--peer-trusted-ca-file=" + pki.certificate(Pki.Authority.STORE), "--peer-client-cert-auth=true",
-                    // API servers cache all objects, and read them only when they start.
+                    // A small cache suffices: API servers cache all objects and read them only at startup.
                     "--value-cache-bytes=" + (4 << 20),
                     management(cluster, component));
         }
     },
-    /** kube-apiserver's part. */
+    /** The replacement for kube-apiserver. */
     APISERVER("apiserver", "io.myriad.apiserver.ApiserverApplication", 35, List.of(Port.SECURE, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
@@ -63,7 +63,7 @@ public enum ServiceKind {
                     "--etcd-keyfile=" + pki.key(Pki.Identity.STORE_CLIENT),
                     "--bind-address=" + cluster.listen(), "--secure-port=" + cluster.port(component, Port.SECURE),
                     "--advertise-address=" + cluster.listen(),
-                    // The endpoints of an address have one port: of several servers the first one is told.
+                    // The endpoints of one IP can have only one port, so only the first server publishes itself.
                     "--endpoint-reconciler-type=" + (component.number() == 1 ? "lease" : "none"),
                     "--tls-cert-file=" + pki.certificate(Pki.Identity.APISERVER),
                     "--tls-private-key-file=" + pki.key(Pki.Identity.APISERVER),
@@ -80,7 +80,7 @@ public enum ServiceKind {
                     "--kubelet-certificate-authority=" + pki.certificate(Pki.Authority.CLUSTER),
                     "--kubelet-client-certificate=" + pki.certificate(Pki.Identity.KUBELET_CLIENT),
                     "--kubelet-client-key=" + pki.key(Pki.Identity.KUBELET_CLIENT),
-                    // Few machines can look up the names of nodes.
+                    // Node names are rarely resolvable.
                     "--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname",
                     "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text(), "--authorization-mode=Node,RBAC",
                     "--allow-privileged=true", "--enable-bootstrap-token-auth=true",
@@ -89,7 +89,7 @@ public enum ServiceKind {
                     management(cluster, component));
         }
     },
-    /** kube-controller-manager's part. */
+    /** The replacement for kube-controller-manager. */
     CONTROLLER("controller", "io.myriad.controller.ControllerApplication", 20, List.of(Port.SECURE, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
@@ -100,10 +100,10 @@ public enum ServiceKind {
         List<String> flags(Cluster cluster, Component component) {
             Pki pki = cluster.directory().pki();
             List<String> own = new ArrayList<>(leaderElection(component));
-            // As in clusters of kubeadm: nodes join with tokens.
+            // As with kubeadm, nodes join with bootstrap tokens.
             own.add("--controllers=*,bootstrapsigner,tokencleaner");
             if (cluster.isJoinable()) {
-                // Some network plugins expect it; simulated nodes bring ranges of their own.
+                // Some network plugins need allocated pod CIDRs; simulated nodes register with their own.
                 own.add("--allocate-node-cidrs=true");
                 own.add("--cluster-cidr=" + POD_RANGE);
             }
@@ -115,7 +115,7 @@ public enum ServiceKind {
             return client(cluster, component, Pki.Identity.CONTROLLER, own);
         }
     },
-    /** kube-scheduler's part. */
+    /** The replacement for kube-scheduler. */
     SCHEDULER("scheduler", "io.myriad.scheduler.SchedulerApplication", 10, List.of(Port.SECURE, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
@@ -132,7 +132,7 @@ public enum ServiceKind {
             return client(cluster, component, Pki.Identity.SCHEDULER, own);
         }
     },
-    /** The kubelets' part: one process for all nodes. */
+    /** The simulated kubelets: one process for all nodes. */
     HOLLOW_NODES("hollow-nodes", "io.myriad.hollow.HollowNodeApplication", 10, List.of(Port.SECURE, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
@@ -155,7 +155,7 @@ public enum ServiceKind {
         }
     };
 
-    /** Addresses of real nodes' pods: what Flannel's manifest has. */
+    /** The cluster CIDR for the pods of real nodes, which matches Flannel's default manifest. */
     private static final String POD_RANGE = "10.244.0.0/16";
 
     private final String key;
@@ -170,42 +170,42 @@ public enum ServiceKind {
         this.ports = ports;
     }
 
-    /** The service's name for users, in logs and in the arguments of the all-in-one process. */
+    /** Returns the service's name in commands, logs and the arguments of the all-in-one process. */
     public String key() {
         return key;
     }
 
-    /** The class that starts it as a process of its own. */
+    /** Returns the main class that runs it as a separate process. */
     public String mainClass() {
         return mainClass;
     }
 
-    /** What all its instances together get of the memory for heaps, where each has a process of its own. */
+    /** Returns the share of the total heap budget for all its instances, if each runs in a separate process. */
     int heapPercent() {
         return heapPercent;
     }
 
-    /** Whether other services wait for its answers. */
+    /** Whether it serves requests from other services. */
     boolean hasClients() {
         return this == STORE || this == APISERVER;
     }
 
-    /** What each instance listens on. */
+    /** Returns the ports that each instance listens on. */
     public List<Port> ports() {
         return ports;
     }
 
-    /** How many instances a cluster of this size has. */
+    /** Returns its number of instances in a cluster of this size. */
     public abstract int count(ClusterSize size);
 
-    /** The flags of one instance. */
+    /** Returns the flags of one instance. */
     abstract List<String> flags(Cluster cluster, Component component);
 
     private static String management(Cluster cluster, Component component) {
         return "--management-port=" + cluster.port(component, Port.MANAGEMENT);
     }
 
-    /** The flags of a client of the API server: what all have in common around its own. */
+    /** Returns the flags of an API client service: the common ones plus its own. */
     private static List<String> client(Cluster cluster, Component component, Pki.Identity identity, List<String> own) {
         Pki pki = cluster.directory().pki();
         List<String> flags = new ArrayList<>(
@@ -223,7 +223,10 @@ public enum ServiceKind {
         return "--kubeconfig=" + cluster.directory().pki().kubeconfig(identity);
     }
 
-    /** Every replica begins with another API server, so that they share the load and do not move all at once. */
+    /**
+     * Returns the {@code --servers} flag, rotated per replica, so that replicas spread over the API servers and do not
+     * all fail over at once.
+     */
     private static String servers(Cluster cluster, Component component) {
         List<String> urls = cluster.apiServerUrls();
         int first = (component.number() - 1) % urls.size();
@@ -232,8 +235,9 @@ public enum ServiceKind {
     }
 
     /**
-     * A single replica has nobody to compete with; after a crash it need not wait until its own lease has expired. Of
-     * several, another one is to work within 15 s of the leader's death, see docs/performance/failover.md.
+     * Returns the leader election flags. A single replica needs no election, and so does not wait for its own lease to
+     * expire after a crash. With several, a standby must take over within 15 s of the leader's death; see
+     * docs/performance/failover.md.
      */
     private static List<String> leaderElection(Component component) {
         return component.count() == 1

@@ -5,20 +5,23 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * The addresses of Services.
+ * The service CIDRs of a cluster.
  *
- * @param text one range, or two separated by a comma, as {@code --service-cluster-ip-range} takes them
+ * @param text one CIDR, or two separated by a comma, as in {@code --service-cluster-ip-range}
  */
 public record ServiceRange(String text) {
-    /** That of clusters without the flag. */
+    /** The range of clusters that do not set the flag. */
     public static final ServiceRange DEFAULT = new ServiceRange("10.96.0.0/16");
 
-    /** The address of the Service {@code kubernetes}; empty if the range is invalid, which the API server reports. */
+    /**
+     * Returns the cluster IP of the {@code kubernetes} Service; empty if the range is invalid, which the API server
+     * reports.
+     */
     Optional<String> apiServerAddress() {
         return address(1);
     }
 
-    /** The address that kubeadm gives the cluster's DNS. */
+    /** Returns the cluster IP that kubeadm assigns to the cluster DNS. */
     Optional<String> dnsAddress() {
         return address(10);
     }

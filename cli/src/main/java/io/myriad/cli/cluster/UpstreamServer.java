@@ -18,10 +18,11 @@ import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.TransportException;
 
 /**
- * The real etcd and kube-apiserver, on free ports of the loopback interface. They end with this process, however that ends, and when they take too much memory.
+ * Runs upstream's etcd and kube-apiserver on free loopback ports. They are stopped when this process exits for any
+ * reason, and if they use too much memory.
  */
 public final class UpstreamServer implements AutoCloseable {
-    /** Ends the program when the standard input ends: that is when nobody holds its other side any more. */
+    /** A wrapper script that kills the program when its stdin closes, which happens when this process exits. */
     private static final String GUARD = """
             exec 3<&0
             "$@" < /dev/null 3<&- &
@@ -29,7 +30,7 @@ public final class UpstreamServer implements AutoCloseable {
             { cat <&3 > /dev/null; kill $program; } 2> /dev/null &
             exec 3<&-
             wait $program""";
-    /** Go's collector works harder before it is reached. */
+    /** The soft memory limit, near which Go's garbage collector runs more often. */
     private static final String HEAP_LIMIT = "6GiB";
     private static final long MEMORY_LIMIT_MEBIBYTES = 10 << 10;
     private static final Duration MEMORY_INTERVAL = Duration.ofSeconds(1);
@@ -42,13 +43,13 @@ public final class UpstreamServer implements AutoCloseable {
     private final Pki pki;
     private final List<Process> processes = new ArrayList<>();
 
-    /** One that is still to be started, with its files in this directory. */
+    /** Creates a server, not yet started, with its files in this directory. */
     public UpstreamServer(Path directory) {
         this.directory = directory;
         this.pki = new Pki(directory.resolve("pki"));
     }
 
-    /** The administrator's. */
+    /** Returns the administrator's kubeconfig. */
     public Path kubeconfig() {
         return pki.kubeconfig(Pki.Identity.ADMIN);
     }

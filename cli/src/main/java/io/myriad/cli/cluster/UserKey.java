@@ -14,18 +14,16 @@ import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 
 /**
- * The key by which the user proves who they are, to each of their clusters, as one SSH key serves for many hosts: finding the primes of an RSA key takes up to two
- * seconds, for which nobody should have to wait with every cluster. Each cluster signs a certificate of its own for it.
+ * The user's private key for all their clusters, as one SSH key serves many hosts. Generating an RSA key takes up to
+ * two seconds, which should not delay every cluster creation. Each cluster issues its own certificate for it.
  *
- * @param file
- *            where it is kept, readable by the user alone
+ * @param file the key file, readable only by the user
  */
 public record UserKey(Path file) {
     /**
-     * The keys; made when there are none.
+     * Returns the key pair, generating it if the file does not exist.
      *
-     * @throws IOException
-     *             when the file cannot be read or written, or holds no RSA key
+     * @throws IOException if the file cannot be read or written, or holds no RSA key
      */
     public KeyPair keys() throws IOException {
         if (Files.exists(file)) {

@@ -1,4 +1,4 @@
-/** What a cluster consists of: services and their flags, processes, ports, directories and certificates. */
+/** The parts of a cluster: services and their flags, processes, ports, directories and certificates. */
 @NullMarked
 package io.myriad.cli.cluster;
 

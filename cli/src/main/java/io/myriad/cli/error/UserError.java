@@ -4,12 +4,12 @@ package io.myriad.cli.error;
 public final class UserError extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** An error with one line that says what is wrong and, where it can, what to do. */
+    /** Creates an error with a one-line message that states the problem and, if possible, the remedy. */
     public UserError(String message) {
         super(message);
     }
 
-    /** An error with the failure that caused it, for those who ask for stack traces. */
+    /** Creates an error with a cause, which is shown only if stack traces are requested. */
     public UserError(String message, Throwable cause) {
         super(message, cause);
     }

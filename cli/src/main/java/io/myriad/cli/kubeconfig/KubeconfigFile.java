@@ -35,37 +35,34 @@ import io.myriad.cli.error.UserError;
 import io.myriad.files.TextFile;
 
 /**
- * A kubeconfig file that belongs to the user, with whatever else is in it.
+ * A user's kubeconfig file, which may hold unrelated entries.
  *
- * <p>
- * It is edited as a tree of YAML nodes, so that everything that is not ours comes out as it went in: keys that no version of kubectl knows, the way scalars are
- * written, comments. A change holds the lock that kubectl and kind use as well ({@code FILE.lock}), and replaces the file at once, with mode 600. A symbolic link
- * stays one.
+ * <p>It is edited as a tree of YAML nodes, so that everything else is preserved: unknown keys, scalar styles and
+ * comments. A change holds the same lock as kubectl and kind ({@code FILE.lock}), and replaces the file atomically,
+ * with mode 600. A symbolic link is preserved.
  */
 public final class KubeconfigFile {
     private static final List<String> LISTS = List.of("clusters", "contexts", "users");
     private static final String CURRENT_CONTEXT = "current-context";
     private static final Duration LOCK_LIMIT = Duration.ofSeconds(5);
     private static final Duration LOCK_POLL = Duration.ofMillis(50);
-    /** A lock is held for milliseconds; one that is older than this was left behind. */
+    /** The lock is held for milliseconds, so one that is older than this is stale. */
     private static final Duration STALE_LOCK = Duration.ofMinutes(1);
     private static final int SIZE_LIMIT_CODE_POINTS = 64 << 20;
 
     private final Path file;
 
-    /** A file, which need not be there yet. */
+    /** Creates a handle for a file, which need not exist yet. */
     public KubeconfigFile(Path file) {
         this.file = file;
     }
 
     /**
-     * The file that kubectl would write to: the flag's, else of those that {@code KUBECONFIG} names the first that exists or the last, else
-     * {@code ~/.kube/config}.
+     * Returns the file that kubectl would write to: the flag's value, else the first existing or else the last file in
+     * {@code KUBECONFIG}, else {@code ~/.kube/config}.
      *
-     * @param flag
-     *            what {@code --kubeconfig} says
-     * @param environment
-     *            the environment's variables
+     * @param flag the value of {@code --kubeconfig}
+     * @param environment the environment variables
      */
     public static Path choose(Optional<Path> flag, Map<String, String> environment) {
         List<Path> named = named(environment);
@@ -75,7 +72,10 @@ public final class KubeconfigFile {
                 .toAbsolutePath();
     }
 
-    /** The files that kubectl would read and merge: the flag's, else those of {@code KUBECONFIG} that exist, else as {@link #choose}. */
+    /**
+     * Returns the files that kubectl would read and merge: the flag's value, else the existing files in
+     * {@code KUBECONFIG}, else the result of {@link #choose}.
+     */
     public static List<Path> sources(Optional<Path> flag, Map<String, String> environment) {
         List<Path> existing = named(environment).stream().filter(Files::exists).map(Path::toAbsolutePath).toList();
         return flag.isPresent() || existing.isEmpty() ? List.of(choose(flag, environment)) : existing;
@@ -87,12 +87,10 @@ public final class KubeconfigFile {
     }
 
     /**
-     * Makes sure that the file can be changed, and changes nothing.
+     * Checks that the file can be updated, without changing it.
      *
-     * @throws UserError
-     *             if it holds something else, or its lock is taken
-     * @throws IOException
-     *             if it cannot be read, or its directory cannot be written
+     * @throws UserError if it is not a kubeconfig, or is locked
+     * @throws IOException if it cannot be read, or its directory is not writable
      */
     public void check() throws IOException {
         locked((target, directory) -> {
@@ -102,10 +100,9 @@ public final class KubeconfigFile {
     }
 
     /**
-     * Brings in the entries of another kubeconfig, in place of those with the same names, and makes its current context the current one.
+     * Merges the entries of another kubeconfig, replacing those of the same name, and switches to its current context.
      *
-     * @param text
-     *            the other one
+     * @param text the other kubeconfig
      */
     public void merge(String text) throws IOException {
         MappingNode source = parse(text, "the cluster's kubeconfig");
@@ -130,7 +127,7 @@ public final class KubeconfigFile {
         });
     }
 
-    /** Takes out the cluster, the user and the context of this name; where it was the current context there is none afterwards. */
+    /** Removes the cluster, user and context with this name, and unsets the current context if it was this one. */
     public void remove(String name) throws IOException {
         if (!Files.exists(file)) {
             return;
@@ -215,7 +212,7 @@ public final class KubeconfigFile {
 
     private static boolean isStale(Path lock) throws IOException {
         try {
-            // One from the future was left behind before the clock was set back.
+            // A lock with a future timestamp was left before the clock was set back.
             return Duration.between(Files.getLastModifiedTime(lock).toInstant(), Instant.now()).abs()
                     .compareTo(STALE_LOCK) > 0;
         } catch (NoSuchFileException gone) {
@@ -241,7 +238,7 @@ public final class KubeconfigFile {
                 return new MappingNode(Tag.MAP, new ArrayList<>(), DumperOptions.FlowStyle.BLOCK);
             }
         } catch (YAMLException e) {
-            // Falls through: the parser's message may quote the file's content, which holds secrets.
+            // Reported below without the parser's message, which may quote secrets from the file.
         }
         throw new UserError(source + " is not a kubeconfig file; it was not changed");
     }
@@ -284,7 +281,9 @@ public final class KubeconfigFile {
         entries.add(new NodeTuple(new ScalarNode(Tag.STR, key, null, null, DumperOptions.ScalarStyle.PLAIN), value));
     }
 
-    /** The list under a key; {@code null}, which kubectl writes for an empty one, becomes a list. */
+    /**
+     * Returns the list under a key. A {@code null}, which kubectl writes for an empty list, is replaced by a new list.
+     */
     private static SequenceNode list(MappingNode mapping, String key) {
         if (value(mapping, key) instanceof SequenceNode sequence && !sequence.getValue().isEmpty()) {
             return sequence;

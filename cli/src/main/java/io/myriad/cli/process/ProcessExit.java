@@ -8,31 +8,27 @@ import java.util.Optional;
 /**
  * An exit of a supervised process, as the supervisor recorded it in {@code deaths.tsv}.
  *
- * @param time
- *            when
- * @param name
- *            the process's name
- * @param pid
- *            the pid it had
- * @param ran
- *            how long it ran
- * @param cause
- *            exit code or signal, or who asked for it
- * @param backoff
- *            how long the supervisor waited before it started the process again
- * @param lastLine
- *            the last line of its log, empty if it wrote none
+ * @param time when it exited
+ * @param name the process's name
+ * @param pid its PID
+ * @param ran how long it ran
+ * @param cause the exit code or signal, or the reason for a requested restart
+ * @param backoff how long the supervisor waited before restarting it
+ * @param lastLine the last line of its log, or empty
  */
 public record ProcessExit(Instant time, String name, long pid, Duration ran, String cause, Duration backoff,
         String lastLine) {
     private static final int FIELDS = 7;
 
-    /** Whether nobody asked for this end: only then does the supervisor wait. */
+    /** Whether the exit was unexpected. The supervisor backs off only in that case. */
     public boolean isFailure() {
         return !backoff.isZero();
     }
 
-    /** Reads a line of {@code deaths.tsv}; empty if it is not complete, as the last one may be while it is written. */
+    /**
+     * Parses a line of {@code deaths.tsv}. Returns empty for an incomplete line, as the last one may be while it is
+     * written.
+     */
     static Optional<ProcessExit> parse(String line) {
         String[] fields = line.split("\t", FIELDS);
         if (fields.length < FIELDS) {

@@ -11,27 +11,25 @@ import java.util.concurrent.TimeUnit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * One process for good: its pid and its start time as the kernel counts it. A later process with the same pid is another identity, and is never signalled.
+ * Uniquely identifies a process by its PID and kernel start time. A later process that reuses the PID has another
+ * identity, and is never signalled.
  *
- * <p>
- * The start time is that of {@code /proc/PID/stat} where there is one (ticks since boot: no clock change moves it), else what {@code ps} prints; the supervisor's
- * script reads it in the same way.
+ * <p>The start time comes from {@code /proc/PID/stat} where available (ticks since boot, unaffected by clock changes),
+ * otherwise from {@code ps}. The supervisor's script reads it in the same way.
  *
- * @param pid
- *            the process id
- * @param birth
- *            its start time, as an opaque text
+ * @param pid the process ID
+ * @param birth its start time, as an opaque string
  */
 public record ProcessIdentity(long pid, String birth) {
     private static final Path PROC = Path.of("/proc");
     private static final boolean HAS_PROC = Files.exists(PROC.resolve("self/stat"));
-    /** Positions behind the command's name, where the state is 0 (proc_pid_stat(5), fields 3, 20 and 22). */
+    /** Field indexes after the command name, starting with the state at 0 (proc_pid_stat(5), fields 3, 20 and 22). */
     private static final int STATE_FIELD = 0;
     private static final int THREADS_FIELD = 17;
     private static final int START_TIME_FIELD = 19;
     private static final long COMMAND_LIMIT_SECONDS = 5;
 
-    /** The process that a pid file names, empty if there is no such file. It may have ended. */
+    /** Reads a PID file. Returns empty if it does not exist. The process may have exited. */
     public static Optional<ProcessIdentity> read(Path pidFile) throws IOException {
         if (!Files.exists(pidFile)) {
             return Optional.empty();
@@ -46,22 +44,22 @@ public record ProcessIdentity(long pid, String birth) {
         }
     }
 
-    /** The living process that a pid file names. */
+    /** Reads a PID file, and returns its process only if it is still running. */
     public static Optional<ProcessIdentity> readAlive(Path pidFile) throws IOException {
         return read(pidFile).filter(ProcessIdentity::isAlive);
     }
 
-    /** The process that has this pid now. */
+    /** Returns the identity of the process that currently has this PID. */
     public static Optional<ProcessIdentity> of(long pid) {
         return birthOf(pid).map(birth -> new ProcessIdentity(pid, birth));
     }
 
-    /** Whether this very process still runs. */
+    /** Whether this exact process is still running. */
     public boolean isAlive() {
         return birthOf(pid).filter(birth::equals).isPresent();
     }
 
-    /** Whether its working directory is known, exists, and is not this one. */
+    /** Whether the process's working directory is known, exists, and differs from the given one. */
     boolean runsOutside(Path directory) {
         try {
             Optional<Path> actual = HAS_PROC
@@ -74,21 +72,21 @@ public record ProcessIdentity(long pid, String birth) {
         }
     }
 
-    /** Asks the process to end (SIGTERM), if it still runs. */
+    /** Sends SIGTERM if the process is still running. */
     public void terminate() {
         if (isAlive()) {
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);
         }
     }
 
-    /** Ends the process at once (SIGKILL), if it still runs. */
+    /** Sends SIGKILL if the process is still running. */
     public void kill() {
         if (isAlive()) {
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
         }
     }
 
-    /** The memory it has in RAM, empty if it has ended. */
+    /** Returns the process's resident memory; empty if it has exited. */
     public OptionalLong residentBytes() {
         if (!isAlive()) {
             return OptionalLong.empty();
@@ -122,11 +120,11 @@ public record ProcessIdentity(long pid, String birth) {
     }
 
     /**
-     * When a process that still runs has started, from its line in {@code /proc/PID/stat}.
+     * Returns a process's start time from its {@code /proc/PID/stat} line; empty if it has exited.
      *
-     * <p>
-     * A killed process' first thread may be a zombie while its other threads still end, and as long as one of them is left its ports, files and locks stay taken. So it
-     * has ended only when its first thread is a zombie and the last one.
+     * <p>The main thread of a killed process may be a zombie while its other threads are still exiting, and its ports,
+     * files and locks stay in use until the last one has. So it counts as exited only when its main thread is a zombie
+     * and the only thread.
      */
     static Optional<String> birthIn(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
@@ -139,7 +137,7 @@ public record ProcessIdentity(long pid, String birth) {
         return output("ps", "-o", column, "-p", Long.toString(pid));
     }
 
-    /** What a command prints; empty if it fails. */
+    /** Runs a command and returns its output; empty if it fails. */
     private static String output(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (InputStream output = process.getInputStream()) {

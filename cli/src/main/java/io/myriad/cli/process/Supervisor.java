@@ -20,11 +20,11 @@ import io.myriad.files.TextFile;
  * Controls the supervisor of a cluster's processes: a detached shell script ({@code supervisor.sh}) with a watcher for
  * each process. They communicate through small files.
  *
- * <p>Stopping does not depend on them, since every process writes its own pid file. First a file is created that
- * prevents restarts, then the supervisor, the watchers and the processes are stopped, so that nothing is left even
+ * <p>Stopping does not depend on the supervisor, since every process writes its own PID file. First a file is created
+ * that prevents restarts, then the supervisor, the watchers and the processes are stopped, so that nothing is left even
  * after a crash of the supervisor.
  *
- * <p>All of these processes have the run directory as their working directory. A pid file that names any other process
+ * <p>All of these processes have the run directory as their working directory. A PID file that names any other process
  * was copied from a running cluster, and is ignored.
  *
  * <p>The caller holds the cluster's lock.
@@ -34,7 +34,7 @@ public final class Supervisor {
     private static final String STOPPED = "stopped";
     private static final String COMMAND = ".command";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    /** The shells do nothing when they are asked to end, so they need no longer. */
+    /** The shells need no cleanup on SIGTERM, so a short grace period suffices. */
     private static final Duration SHELL_GRACE = Duration.ofSeconds(2);
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
     private static final Duration RESTART_LIMIT = Duration.ofSeconds(60);
@@ -43,30 +43,28 @@ public final class Supervisor {
     private final Path logDirectory;
 
     /**
-     * A supervisor, running or not.
+     * Creates a handle for a supervisor, which need not be running.
      *
-     * @param runDirectory
-     *            where it keeps its files
-     * @param logDirectory
-     *            where the processes' logs are
+     * @param runDirectory the directory of its files
+     * @param logDirectory the directory of the processes' logs
      */
     public Supervisor(Path runDirectory, Path logDirectory) {
         this.runDirectory = runDirectory;
         this.logDirectory = logDirectory;
     }
 
-    /** Says what a process is; takes effect with its next start. */
+    /** Sets a process's command line, which takes effect at its next start. */
     public void define(String name, List<String> command) throws IOException {
         TextFile.replace(runDirectory.resolve(name + COMMAND), commandLine(command));
     }
 
-    /** Whether this word is among those that a process is started with. */
+    /** Whether a process's command line contains the given argument. */
     public boolean isDefinedWith(String name, String word) throws IOException {
         Path file = runDirectory.resolve(name + COMMAND);
         return Files.exists(file) && Files.readString(file).contains(shellWord(word));
     }
 
-    /** Whether a file was changed after a process was defined. */
+    /** Whether a file was modified after a process's command line was set. */
     public boolean isDefinedBefore(String name, Path file) throws IOException {
         return Files.getLastModifiedTime(runDirectory.resolve(name + COMMAND))
                 .compareTo(Files.getLastModifiedTime(file)) < 0;
@@ -76,14 +74,12 @@ public final class Supervisor {
         return command.stream().map(Supervisor::shellWord).collect(Collectors.joining(" ", "exec ", "\n"));
     }
 
-    /** The names of the processes that are defined, sorted. */
+    /** Returns the sorted names of the defined processes. */
     public List<String> names() throws IOException {
         return namesWith(COMMAND);
     }
 
-    /**
-     * Makes all defined processes run: starts the supervisor if it does not, else has it look at its files at once.
-     */
+    /** Starts all defined processes: launches the supervisor, or signals a running one to rescan its files. */
     public void start() throws IOException {
         Files.deleteIfExists(runDirectory.resolve(STOPPED));
         Optional<ProcessIdentity> supervisor = supervisor();
@@ -92,7 +88,7 @@ public final class Supervisor {
             return;
         }
         for (String file : pidFiles()) {
-            // Left over from a power failure, or copied: the script must not adopt these processes.
+            // Delete PID files left by a power failure or a copy, so that the script does not adopt those processes.
             if (running(file).isEmpty()) {
                 Files.deleteIfExists(runDirectory.resolve(file));
             }
@@ -114,12 +110,12 @@ public final class Supervisor {
         builder.start();
     }
 
-    /** The supervisor, if it runs. */
+    /** Returns the supervisor's process, if it is running. */
     public Optional<ProcessIdentity> supervisor() throws IOException {
         return running("supervisor.pid");
     }
 
-    /** The process of this name, if it runs. */
+    /** Returns the named process, if it is running. */
     public Optional<ProcessIdentity> process(String name) throws IOException {
         return running(name + ".pid");
     }
@@ -129,7 +125,7 @@ public final class Supervisor {
                 .filter(process -> !process.runsOutside(runDirectory));
     }
 
-    /** Whether any process, watcher or the supervisor runs. */
+    /** Whether any process, watcher or the supervisor is running. */
     public boolean isAnythingAlive() throws IOException {
         if (!Files.isDirectory(runDirectory)) {
             return false;
@@ -143,14 +139,11 @@ public final class Supervisor {
     }
 
     /**
-     * Stops everything, also what a crashed supervisor left behind.
+     * Stops all processes, including those left by a crashed supervisor.
      *
-     * @param order
-     *            names of processes in the order in which they are to end, those of a group together; running processes that it does not name end last
-     * @param grace
-     *            how long each group may take before it is killed
-     * @throws IOException
-     *             if a process cannot be ended; nothing is started again even then
+     * @param order the process names in stop order, in groups that stop together; other running processes stop last
+     * @param grace how long each group may take before it is killed
+     * @throws IOException if a process cannot be stopped; nothing is restarted even then
      */
     public void stop(List<List<String>> order, Duration grace) throws IOException {
         if (!Files.isDirectory(runDirectory)) {
@@ -180,14 +173,14 @@ public final class Supervisor {
         try {
             Files.writeString(runDirectory.resolve(STOPPED), "");
         } catch (IOException noSpace) {
-            // Taking away works on a full disk as well; the next start defines everything anew.
+            // Deleting works even on a full disk, and the next start defines all processes again.
             for (String name : names()) {
                 Files.deleteIfExists(runDirectory.resolve(name + COMMAND));
             }
         }
     }
 
-    /** Ends one process for good: it is no longer defined. */
+    /** Stops a process and removes its definition. */
     public void remove(String name, Duration grace) throws IOException {
         Files.deleteIfExists(runDirectory.resolve(name + COMMAND));
         endProcesses(List.of(name), grace);
@@ -195,14 +188,11 @@ public final class Supervisor {
     }
 
     /**
-     * Ends a process and waits until the supervisor has started it again.
+     * Stops a process and waits until the supervisor has restarted it.
      *
-     * @param reason
-     *            what is written down as the cause
-     * @param grace
-     *            how long it may take to end by itself; zero: it is killed at once
-     * @throws IOException
-     *             if it is not there again after a minute
+     * @param reason the cause to record
+     * @param grace how long it may take to shut down; zero kills it immediately
+     * @throws IOException if it has not restarted after a minute
      */
     public void restart(String name, String reason, Duration grace) throws IOException {
         Optional<ProcessIdentity> before = process(name);
@@ -222,7 +212,7 @@ public final class Supervisor {
         }
     }
 
-    /** The ends of processes, oldest first. */
+    /** Returns the recorded process exits, oldest first. */
     public List<ProcessExit> exits() throws IOException {
         List<ProcessExit> exits = new ArrayList<>();
         for (String file : List.of("deaths.tsv.1", "deaths.tsv")) {
@@ -289,7 +279,7 @@ public final class Supervisor {
         return true;
     }
 
-    /** The word as the shell reads it back, whatever is in it. */
+    /** Quotes a word for the shell. */
     public static String shellWord(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }

@@ -7,42 +7,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of a new cluster: from flags, else variables, else the configuration file, else defaults.
+ * The settings of a new cluster. The precedence is flags, environment variables, the configuration file, defaults.
  *
- * @param name
- *            the cluster's name
- * @param size
- *            how many of what
- * @param listen
- *            the address of the API servers
- * @param taint
- *            whether simulated nodes take only pods that tolerate them
- * @param behavior
- *            the file with rules for what simulated pods do, or empty
- * @param scheduling
- *            the file with a KubeSchedulerConfiguration, or empty
- * @param extraFlags
- *            the user's flags for the services, with absolute paths
- * @param waitLimit
- *            how long to wait for the nodes to be ready; zero: not at all
+ * @param name the cluster's name
+ * @param size the number of nodes and of each service's replicas
+ * @param listen the address of the API servers
+ * @param taint whether simulated nodes are tainted
+ * @param behavior the file with the behavior rules for simulated pods, or empty
+ * @param scheduling the KubeSchedulerConfiguration file, or empty
+ * @param extraFlags the user's flags for the services, with absolute paths
+ * @param waitLimit how long to wait for the nodes to be ready; zero to not wait
  */
 public record ClusterSettings(String name, ClusterSize size, String listen, boolean taint, String behavior,
         String scheduling, ExtraFlags extraFlags, Duration waitLimit) {
 
-    /** The variable that names a file when the flag {@code --config} does not. */
+    /** The environment variable that names the configuration file if {@code --config} is not given. */
     public static final String CONFIG_VARIABLE = "MYRIAD_CONFIG";
 
     /**
-     * Brings the sources together.
+     * Resolves the settings from all sources.
      *
-     * @param flags
-     *            the values of the flags that were given
-     * @param environment
-     *            the environment's variables
-     * @param configFile
-     *            the file that {@code --config} names
-     * @throws io.myriad.cli.error.UserError
-     *             naming the source and the value if a value is not valid, also when another source overrides it
+     * @param flags the values of the given flags
+     * @param environment the environment variables
+     * @param configFile the value of {@code --config}
+     * @throws io.myriad.cli.error.UserError naming the source and the value if a value is invalid, even if another
+     *         source overrides it
      */
     public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,
             Optional<Path> configFile) {
@@ -65,7 +54,7 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
         return of(values, config.extraFlags());
     }
 
-    /** The same with flags for the services from the command line, which replace the file's of the same names. */
+    /** Returns a copy with service flags from the command line, which replace those of the same name from the file. */
     public ClusterSettings with(ExtraFlags given) {
         return new ClusterSettings(name, size, listen, taint, behavior, scheduling,
                 extraFlags.overriddenBy(UserPaths.resolve(Path.of("").toAbsolutePath(), given)), waitLimit);

@@ -4,34 +4,31 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * How many of what a cluster consists of.
+ * The number of nodes and of each service's replicas in a cluster.
  *
- * @param nodes
- *            hollow nodes, 0 or more
- * @param stores
- *            store members, 1 or 3
- * @param apiservers
- *            API servers, 1 or more
- * @param controllers
- *            controller replicas, 0 or more
- * @param schedulers
- *            scheduler replicas, 0 or more
- * @param separate
- *            a process per service was asked for
+ * @param nodes the simulated nodes, 0 or more
+ * @param stores the store members, 1 or 3
+ * @param apiservers the API servers, 1 or more
+ * @param controllers the controller replicas, 0 or more
+ * @param schedulers the scheduler replicas, 0 or more
+ * @param separate whether a separate process per service was requested
  */
 public record ClusterSize(int nodes, int stores, int apiservers, int controllers, int schedulers, boolean separate) {
 
-    /** Whether all services share one process: where there is at most one of each, unless separate processes were asked for. */
+    /**
+     * Whether all services share one process: if each has at most one replica and separate processes were not
+     * requested.
+     */
     public boolean inOneProcess() {
         return !separate && stores == 1 && apiservers == 1 && controllers <= 1 && schedulers <= 1;
     }
 
-    /** The same with another number of nodes. */
+    /** Returns a copy with another number of nodes. */
     public ClusterSize withNodes(int number) {
         return new ClusterSize(number, stores, apiservers, controllers, schedulers, separate);
     }
 
-    /** From valid values of the settings; what is missing has its default. */
+    /** Creates a size from validated setting values, using defaults for missing ones. */
     public static ClusterSize of(Map<Setting, String> values) {
         return new ClusterSize(number(values, Setting.NODES), number(values, Setting.STORES),
                 number(values, Setting.APISERVERS),

@@ -29,29 +29,26 @@ import io.myriad.files.TextFile;
  * nodes: 1000
  * </pre>
  *
- * <p>
- * Strict: an unknown key, a key given twice or a value that is not valid is an error with file and line. A half-understood file would create another cluster than the
- * one its author meant. Relative paths begin at the file's directory.
+ * <p>Parsing is strict: an unknown key, a duplicate key or an invalid value is an error with file and line, since
+ * ignoring it would create a different cluster than the author intended. Relative paths are resolved against the file's
+ * directory.
  *
- * @param settings the values that it gives
- * @param extraFlags the services' flags that it gives
+ * @param settings the settings in the file
+ * @param extraFlags the service flags in the file
  */
 record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
-    /** No file. */
+    /** The empty configuration, used if no file is given. */
     static final ConfigFile NONE = new ConfigFile(Map.of(), ExtraFlags.NONE);
-    /** The version of this format. */
     static final String API_VERSION = "config.myriad.io/v1alpha1";
-    /** The kind of object in it. */
     static final String KIND = "Cluster";
-    /** The booleans of YAML 1.1, which Kubernetes' tools read. */
+    /** The YAML 1.1 booleans, which Kubernetes tools accept. */
     private static final Map<String, String> BOOLEANS = Map.of("true", "true", "yes", "true", "y", "true", "on", "true",
             "false", "false", "no", "false", "n", "false", "off", "false");
 
     /**
-     * Reads a file.
+     * Reads a configuration file.
      *
-     * @throws UserError
-     *             naming file, line and key if the file cannot be read, is not YAML or is not such a file
+     * @throws UserError naming file, line and key if the file is unreadable, is not YAML or is invalid
      */
     static ConfigFile read(Path file) {
         try {
@@ -61,7 +58,7 @@ record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
         }
     }
 
-    /** The same for the text of the file. */
+    /** Parses the text of a configuration file. */
     static ConfigFile parse(Path file, String text) {
         List<Node> documents = YamlNodes.documents(file, text);
         if (documents.size() > 1) {
@@ -72,7 +69,7 @@ record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
             throw new UserError(file + ": must be a mapping that begins with 'apiVersion: " + API_VERSION
                     + "' and 'kind: " + KIND + "'");
         }
-        // First, since the keys of another program's file, such as kind's, mean something else.
+        // Check these first, since the keys of another program's file, such as kind's, have other meanings.
         require(file, root, "apiVersion", API_VERSION);
         require(file, root, "kind", KIND);
         Path directory = file.toAbsolutePath().resolveSibling("");

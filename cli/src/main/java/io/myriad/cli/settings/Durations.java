@@ -5,13 +5,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go programs read and write them: {@code 90s}, {@code 1h30m}, {@code 1.5s}, {@code 250ms}; a plain {@code 0} needs no unit. */
+/**
+ * Parses and formats durations in Go's syntax: {@code 90s}, {@code 1h30m}, {@code 1.5s}, {@code 250ms}. A plain
+ * {@code 0} needs no unit.
+ */
 public final class Durations {
     private static final Pattern PART = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|h|m|s)");
 
     private Durations() {}
 
-    /** The duration, empty if the text is none. */
+    /** Parses a duration. Returns empty if the text is invalid. */
     public static Optional<Duration> parse(String text) {
         if (text.equals("0")) {
             return Optional.of(Duration.ZERO);
@@ -33,7 +36,10 @@ public final class Durations {
         return complete ? Optional.of(Duration.ofNanos(Math.round(seconds * 1e9))) : Optional.empty();
     }
 
-    /** An age as kubectl shows it, in its one or two largest units: {@code 42s}, {@code 3m7s}, {@code 5h12m}, {@code 12d}. */
+    /**
+     * Formats an age as kubectl does, in its one or two largest units: {@code 42s}, {@code 3m7s}, {@code 5h12m},
+     * {@code 12d}.
+     */
     public static String age(Duration age) {
         long seconds = Math.max(0, age.toSeconds());
         if (seconds < 120) {

@@ -10,28 +10,28 @@ import java.util.regex.Pattern;
 import io.myriad.cli.error.UserError;
 
 /**
- * The user's flags for the services of a cluster. Whether a service knows a flag is for the service to say.
+ * The user's flags for the services of a cluster. Each service validates its own flags.
  *
- * @param byService by the names in {@link #SERVICES}; no list is empty
+ * @param byService the flags by the names in {@link #SERVICES}; no list is empty
  */
 public record ExtraFlags(Map<String, List<Flag>> byService) {
-    /** No flags. */
+    /** The empty set of flags. */
     public static final ExtraFlags NONE = new ExtraFlags(Map.of());
-    /** The key in a file. */
+    /** The key in configuration and state files. */
     public static final String KEY = "extraFlags";
-    /** The services, as {@code myriad status} names them. */
+    /** The service names, as shown by {@code myriad status}. */
     public static final List<String> SERVICES = List.of("store", "apiserver", "controller", "scheduler",
             "hollow-nodes");
 
     /**
      * One flag.
      *
-     * @param name without dashes
-     * @param value {@code true} for a switch that was given without one
+     * @param name its name without dashes
+     * @param value its value; {@code true} for a boolean flag given without one
      */
     public record Flag(String name, String value) {
         private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*");
-        /** What ties the services of a cluster together. */
+        /** The flags that connect a cluster's services, which users cannot override. */
         private static final Set<String> RESERVED = Set.of("name", "data-dir", "wal-dir", "config-file",
                 "listen-client-urls",
                 "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster",
@@ -45,10 +45,10 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
                 "-certificate-authority", "bootstrap-objects", "initial-snapshot");
 
         /**
-         * Reads {@code --name=value}, {@code name=value} or {@code name}.
+         * Parses {@code --name=value}, {@code name=value} or {@code name}.
          *
-         * @param source where it was given
-         * @throws UserError naming the source, if it is malformed or the command has to choose its value
+         * @param source where it was given, for error messages
+         * @throws UserError naming the source, if the flag is malformed or reserved
          */
         public static Flag parse(String text, String source) {
             String[] parts = text.split("=", 2);
@@ -79,7 +79,7 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
             return name.equals("audit-log-path") && !value.isEmpty() && !value.equals("-");
         }
 
-        /** The same flag with another value. */
+        /** Returns a copy with another value. */
         public Flag with(Object newValue) {
             return new Flag(name, newValue.toString());
         }
@@ -90,22 +90,21 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
         }
     }
 
-    /** Changes a flag of a service. */
+    /** Transforms a flag of a service. */
     public interface Change<E extends Exception> {
         Flag apply(String service, Flag flag) throws E;
     }
 
-    /** Flags by service. */
     public ExtraFlags {
         byService = Map.copyOf(byService);
     }
 
-    /** The flags of a service, in the order in which they were given. */
+    /** Returns a service's flags in the order in which they were given. */
     public List<Flag> of(String service) {
         return byService.getOrDefault(service, List.of());
     }
 
-    /** These and one more. */
+    /** Returns a copy with an additional flag. */
     public ExtraFlags plus(String service, Flag flag) {
         List<Flag> flags = new ArrayList<>(of(service));
         flags.add(flag);
@@ -114,7 +113,7 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
         return new ExtraFlags(all);
     }
 
-    /** Those that {@code others} have no flag of the same name for, followed by {@code others}. */
+    /** Returns these flags followed by {@code others}, which replace flags of the same name. */
     public ExtraFlags overriddenBy(ExtraFlags others) {
         ExtraFlags merged = NONE;
         for (String service : SERVICES) {
@@ -133,7 +132,7 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
         return of(service).stream().anyMatch(flag -> flag.name.equals(name));
     }
 
-    /** Each flag changed. */
+    /** Returns a copy with each flag transformed. */
     public <E extends Exception> ExtraFlags map(Change<E> change) throws E {
         ExtraFlags changed = NONE;
         for (String service : SERVICES) {

@@ -13,8 +13,8 @@ import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ExtraFlags.Flag;
 
 /**
- * {@link ExtraFlags} in the configuration file and in the state of a cluster. A service has a list, as in the chart, or a
- * mapping, as in kubeadm's files:
+ * Reads and writes {@link ExtraFlags} in the configuration file and the cluster's state. Each service has a list, as in
+ * the Helm chart, or a mapping, as in kubeadm's files:
  *
  * <pre>
  * extraFlags:
@@ -23,7 +23,7 @@ import io.myriad.cli.settings.ExtraFlags.Flag;
  * </pre>
  */
 public final class ExtraFlagsYaml {
-    /** For one service. */
+    /** Maximum number of flags per service. */
     private static final int FLAGS_MAX = 500;
 
     private ExtraFlagsYaml() {}
@@ -45,7 +45,7 @@ public final class ExtraFlagsYaml {
         Set<String> seen = new HashSet<>();
         for (NodeTuple entry : services.getValue()) {
             String place = place(file, entry.getKeyNode());
-            // The chart's name is accepted too.
+            // Also accept the Helm chart's name for this service.
             String service = YamlNodes.scalar(entry.getKeyNode(), place).replace("hollowNodes", "hollow-nodes");
             if (!ExtraFlags.SERVICES.contains(service)) {
                 throw new UserError(place + ": unknown service '" + service + "'; known services: "
@@ -89,7 +89,7 @@ public final class ExtraFlagsYaml {
         return YamlNodes.place(file, node) + ": " + ExtraFlags.KEY;
     }
 
-    /** The key with its value; empty without flags. */
+    /** Renders the key and its value as YAML; empty if there are no flags. */
     public static String write(ExtraFlags flags) {
         StringBuilder text = new StringBuilder();
         for (String service : ExtraFlags.SERVICES) {

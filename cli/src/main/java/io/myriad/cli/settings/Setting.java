@@ -12,7 +12,7 @@ import io.myriad.cli.error.UserError;
  * and the help text of all three.
  */
 public enum Setting {
-    /** The cluster's name, part of its directory and of its kubeconfig context. */
+    /** The cluster's name, which is part of its directory and its kubeconfig context. */
     NAME("name", "NAME", "myriad", "name of the cluster; its kubeconfig context is myriad-NAME") {
         @Override
         String complaint(String value) {
@@ -21,42 +21,36 @@ public enum Setting {
                     : "must be at most 50 lower-case letters, digits and '-', starting and ending with a letter or digit";
         }
     },
-    /** Number of hollow nodes. */
     NODES("nodes", "N", "10", "number of simulated nodes") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.NODES);
         }
     },
-    /** Number of store members. */
     STORES("stores", "1|3", "1", "number of store members, 1 or 3") {
         @Override
         String complaint(String value) {
             return value.equals("1") || value.equals("3") ? "" : "must be 1 or 3";
         }
     },
-    /** Number of API servers. */
     APISERVERS("apiservers", "N", "1", "number of API servers") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 1, Limits.REPLICAS);
         }
     },
-    /** Number of controller replicas. */
     CONTROLLERS("controllers", "N", "1", "number of controller replicas, one of which leads; 0 for none") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.REPLICAS);
         }
     },
-    /** Number of scheduler replicas. */
     SCHEDULERS("schedulers", "N", "1", "number of scheduler replicas, one of which leads; 0 for none") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.REPLICAS);
         }
     },
-    /** Where the API servers are reached. */
     LISTEN("listen", "ADDRESS", "127.0.0.1",
             "this machine's address at which the API server is reached; other machines can join unless it is a loopback address") {
         @Override
@@ -66,7 +60,6 @@ public enum Setting {
                     : "must be one IPv4 address of this machine, such as 192.0.2.10";
         }
     },
-    /** Whether simulated nodes take only pods that tolerate them. */
     TAINT("taint", "true|false", "false",
             "taint simulated nodes, so that only pods that tolerate myriad.io/simulated run there") {
         @Override
@@ -74,7 +67,6 @@ public enum Setting {
             return switchComplaint(value);
         }
     },
-    /** Whether every service gets a process of its own even where there is one of each. */
     SEPARATE("separate", "true|false", "false",
             "run each service in its own process; implied by more than one replica of any") {
         @Override
@@ -82,21 +74,18 @@ public enum Setting {
             return switchComplaint(value);
         }
     },
-    /** What the pods do that do not say it themselves. */
     BEHAVIOR("behavior", "FILE", "", "file with rules for what simulated pods do") {
         @Override
         String complaint(String value) {
             return "";
         }
     },
-    /** How pods are scheduled. */
     SCHEDULING("scheduling", "FILE", "", "file with a KubeSchedulerConfiguration") {
         @Override
         String complaint(String value) {
             return "";
         }
     },
-    /** How long to wait for the nodes of a cluster to be ready. */
     WAIT("wait", "DURATION", "2m",
             "how long to wait for all nodes to be ready, such as 90s or 2m; 0s waits for the API server only") {
         @Override
@@ -110,7 +99,7 @@ public enum Setting {
     private static final Pattern ADDRESS_PATTERN = Pattern
             .compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
 
-    /** Bounds that keep a typing error from starting a thousand processes. */
+    /** Upper bounds that keep a typo from starting a thousand processes. */
     static final class Limits {
         static final int NODES = 100_000;
         static final int REPLICAS = 9;
@@ -130,15 +119,15 @@ public enum Setting {
         this.description = description;
     }
 
-    /** What is wrong with a value, empty if nothing is. */
+    /** Returns why a value is invalid, or empty if it is valid. */
     abstract String complaint(String value);
 
-    /** The key in a file. */
+    /** Returns the key in the configuration file. */
     public String key() {
         return key;
     }
 
-    /** Whether it is on or off; its flag alone means on. */
+    /** Whether the setting is a boolean, whose flag means true without a value. */
     public boolean isSwitch() {
         return placeholder.equals("true|false");
     }
@@ -146,27 +135,26 @@ public enum Setting {
     /** Whether its value is the path of a file. */
     boolean isFile() { return placeholder.equals("FILE"); }
 
-    /** The flag, with its dashes. */
+    /** Returns the flag, including its dashes. */
     public String flag() {
         return "--" + key;
     }
 
-    /** The environment variable. */
+    /** Returns the name of the environment variable. */
     public String variable() {
         return "MYRIAD_" + key.toUpperCase(Locale.ROOT);
     }
 
-    /** What stands for the value in help texts. */
+    /** Returns the placeholder for the value in help texts. */
     public String placeholder() {
         return placeholder;
     }
 
-    /** The value when nobody sets one. */
     public String defaultValue() {
         return defaultValue;
     }
 
-    /** One line for help texts. */
+    /** Returns the one-line help text. */
     public String description() {
         return description;
     }
@@ -203,12 +191,12 @@ public enum Setting {
                 return "";
             }
         } catch (NumberFormatException e) {
-            // Falls through to the same complaint as a number out of bounds.
+            // Reported below, like a number out of range.
         }
         return "must be a number from " + minimum + " to " + maximum;
     }
 
-    /** The setting with this key. */
+    /** Returns the setting with this key. */
     static Optional<Setting> of(String key) {
         for (Setting setting : values()) {
             if (setting.key.equals(key)) {
@@ -218,7 +206,7 @@ public enum Setting {
         return Optional.empty();
     }
 
-    /** A valid duration's value. */
+    /** Parses a duration that has already been validated. */
     static Duration duration(String value) {
         return Durations.parse(value).orElseThrow();
     }

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ExtraFlags.Flag;
 
-/** Paths as users write them where no shell expands them: in files, and after the {@code =} of a flag. */
+/** Resolves user-supplied paths that no shell has expanded: in files, and after the {@code =} of a flag. */
 final class UserPaths {
     private UserPaths() {}
 
-    /** The path with a leading {@code ~/} replaced by the home directory; a relative one begins at the base. Empty stays empty. */
+    /** Expands a leading {@code ~/} and resolves a relative path against the base. An empty path stays empty. */
     static String resolve(Path base, String path) {
         try {
             return path.isEmpty()
@@ -23,7 +23,7 @@ final class UserPaths {
         }
     }
 
-    /** The same for the values of flags that name files. */
+    /** Resolves the values of all flags that name files. */
     static ExtraFlags resolve(Path base, ExtraFlags flags) {
         return flags.map((String service,
                 Flag flag) -> flag.namesInput() || flag.namesOutput() ? flag.with(resolve(base, flag.value())) : flag);

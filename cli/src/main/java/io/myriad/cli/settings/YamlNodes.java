@@ -15,14 +15,14 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 import io.myriad.cli.error.UserError;
 
-/** Reads YAML as nodes, which know their lines, with errors for the user. */
+/** Parses YAML into nodes, which carry their line numbers, and reports errors to the user. */
 public final class YamlNodes {
     private YamlNodes() {}
 
     /**
-     * The documents of a file's text, without empty ones such as that after a trailing {@code ---}.
+     * Parses a file's documents, omitting empty ones such as that after a trailing {@code ---}.
      *
-     * @throws UserError naming file and line, if it is not YAML
+     * @throws UserError naming file and line, if the text is not YAML
      */
     public static List<Node> documents(Path file, String text) {
         List<Node> documents = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class YamlNodes {
         } catch (MarkedYAMLException e) {
             int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
             throw new UserError(file + ":" + line + ": invalid YAML: " + e.getProblem(), e);
-        } catch (YAMLException | IllegalArgumentException e) { // the latter for escapes that are no characters
+        } catch (YAMLException | IllegalArgumentException e) { // the latter for invalid Unicode escapes
             throw new UserError(
                     file + ": invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
         }
@@ -39,12 +39,12 @@ public final class YamlNodes {
         return documents;
     }
 
-    /** Whether it is empty, {@code null} or {@code ~}. */
+    /** Whether a node is empty, {@code null} or {@code ~}. */
     static boolean isNull(Node node) {
         return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
-    /** The text of a single value. */
+    /** Returns the value of a scalar node, and rejects any other node. */
     static String scalar(Node node, String place) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
@@ -52,7 +52,7 @@ public final class YamlNodes {
         throw new UserError(place + ": must be a single value");
     }
 
-    /** {@code FILE:LINE}. */
+    /** Returns a node's location as {@code FILE:LINE}. */
     static String place(Path file, Node node) {
         return file + ":" + (node.getStartMark().getLine() + 1);
     }

@@ -5,13 +5,13 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-/** JSON out of maps, lists, texts, numbers and booleans, indented for people. */
+/** Formats maps, lists, strings, numbers and booleans as indented JSON. */
 public final class Json {
     private static final String INDENT = "  ";
 
     private Json() {}
 
-    /** The text of a value, without a line end behind it. */
+    /** Formats a value, without a trailing newline. */
     public static String of(@Nullable Object value) {
         StringBuilder text = new StringBuilder();
         append(text, value, "\n");

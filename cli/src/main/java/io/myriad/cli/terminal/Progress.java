@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Progress as kind shows it: a line per step, that ends with ✓ and the time it took or with ✗. On a terminal the line of the running step moves; elsewhere it is
- * written when the step begins and again when it ends.
+ * Shows progress in the style of kind: one line per step, which ends with ✓ and its duration, or with ✗. On a terminal
+ * the running step's line is animated; otherwise it is printed when the step starts and again when it ends.
  */
 public final class Progress {
     private static final String[] FRAMES = {"⠋", "⠙", "⠹", "⠸", "⠼", "⠴", "⠦", "⠧", "⠇", "⠏"};
@@ -15,23 +15,22 @@ public final class Progress {
 
     private final Terminal terminal;
 
-    /** Progress on a terminal. */
     public Progress(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** What a step does. */
+    /** The work of a step. */
     public interface Work<T> {
-        /** Does it; the step can be told how far it has come. */
+        /** Performs the work, and may report progress to the step. */
         T run(Step step) throws IOException, InterruptedException;
     }
 
-    /** A line of its own. */
+    /** Prints a line outside any step. */
     public void line(String text) {
         terminal.err().println(text);
     }
 
-    /** Does a step of the work and shows it. */
+    /** Runs a step and shows its progress. */
     public <T> T step(String title, Work<T> work) throws IOException, InterruptedException {
         Step step = new Step(title);
         step.begin();
@@ -56,7 +55,7 @@ public final class Progress {
             this.title = title;
         }
 
-        /** Says how far the step has come; seen on terminals only. */
+        /** Sets the step's progress detail, which is shown only on terminals. */
         public void detail(String text) {
             detail = text.isEmpty() ? "" : " " + text;
         }

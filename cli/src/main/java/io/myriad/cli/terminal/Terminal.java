@@ -8,20 +8,19 @@ import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Where the command writes: results to one stream, progress and errors to the other, both as UTF-8 whatever the locale says.
+ * The command's output streams, both UTF-8 regardless of the locale.
  *
- * @param out
- *            results, for people and programs
- * @param err
- *            progress and errors
- * @param interactive
- *            whether {@code err} is a terminal that can move its cursor
- * @param colored
- *            whether it may be coloured
+ * @param out the stream for results
+ * @param err the stream for progress and errors
+ * @param interactive whether {@code err} is a terminal with cursor control
+ * @param colored whether colors are enabled
  */
 public record Terminal(PrintStream out, PrintStream err, boolean interactive, boolean colored) {
 
-    /** The terminal of this process. The shell front finds out whether there is one, since that costs a JVM more. */
+    /**
+     * Returns the terminal of this process. The launcher script detects whether there is a TTY, which is slower in a
+     * JVM.
+     */
     public static Terminal ofProcess(Map<String, String> environment) {
         boolean interactive = Boolean.getBoolean("myriad.terminal") && !"dumb".equals(environment.get("TERM"));
         boolean colored = interactive && environment.getOrDefault("NO_COLOR", "").isEmpty();

@@ -6,13 +6,13 @@ import java.util.stream.Stream;
 
 import io.myriad.files.ControlCharacters;
 
-/** Columns of text, as wide as their widest cell and three blanks apart, as kubectl prints them. */
+/** A text table in kubectl's style: columns are as wide as their widest cell and three spaces apart. */
 public final class TextTable {
     private static final String GAP = "   ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** A table with these headings. */
+    /** Creates a table with these headings. */
     public TextTable(String... headings) {
         rows.add(List.of(headings));
     }
@@ -22,7 +22,7 @@ public final class TextTable {
         rows.add(Stream.of(cells).map(ControlCharacters::escape).toList());
     }
 
-    /** The table, lines without trailing blanks. */
+    /** Renders the table, without trailing spaces. */
     @Override
     public String toString() {
         int columns = rows.getFirst().size();
