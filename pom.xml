@@ -558,6 +558,7 @@
       <properties>
         <exclude.long>none</exclude.long>
         <exclude.replicated>none</exclude.replicated>
+        <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>
       </properties>
     </profile>
