@@ -114,7 +114,7 @@ final class DataDirectory implements AutoCloseable {
      */
     private static Identity begin(Path directory, First first) throws IOException {
         Identity made = first.identity();
-        Path state = DurableFile.madeAs(directory.resolve(RAFT));
+        Path state = DurableFile.temporaryPath(directory.resolve(RAFT));
         delete(state);
         try {
             first.makeState(made, state);
@@ -164,8 +164,8 @@ final class DataDirectory implements AutoCloseable {
     /** Where the log, votes and snapshots are. */
     Path raft() throws IOException {
         Path raft = directory.resolve(RAFT);
-        if (Files.exists(DurableFile.madeAs(raft))) {
-            DurableFile.appear(raft);
+        if (Files.exists(DurableFile.temporaryPath(raft))) {
+            DurableFile.publish(raft);
         }
         Files.createDirectories(raft);
         OwnerOnly.restrictAll(raft);

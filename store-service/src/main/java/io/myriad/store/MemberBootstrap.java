@@ -20,7 +20,7 @@ import io.myriad.store.raft.Member;
 import io.myriad.store.raft.MemberQuery;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.member.InitialState;
-import io.myriad.store.server.member.Succession;
+import io.myriad.store.server.member.MemberReplacement;
 import io.myriad.store.state.Membership;
 
 /**
@@ -103,7 +103,7 @@ final class MemberBootstrap implements DataDirectory.First {
 
     private MemberListResponse succeed(MemberListResponse cluster) throws IOException {
         try {
-            return Succession.begin(cluster, options.cluster().self().peerUrls(), tls);
+            return MemberReplacement.begin(cluster, options.cluster().self().peerUrls(), tls);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while replacing the member that lost its data");

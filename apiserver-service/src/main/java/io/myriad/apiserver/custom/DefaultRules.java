@@ -15,8 +15,8 @@ import io.myriad.api.FieldError;
 import io.myriad.api.StatusException;
 import io.myriad.api.custom.EmbeddedObjects;
 import io.myriad.api.custom.Pruning;
+import io.myriad.api.custom.SchemaValidator;
 import io.myriad.api.custom.Structural;
-import io.myriad.api.custom.ValueRules;
 import io.myriad.api.value.JsonValues;
 import io.myriad.cel.CelEngine;
 import io.myriad.cel.RuleEvaluator;
@@ -79,7 +79,7 @@ final class DefaultRules {
                 ? objects(value, schema, path)
                 : metadata(value, metadata.apply(value.deepCopy()), path);
         if (wrong.isEmpty()) {
-            wrong = ValueRules.of(schema.source()).check(value, path);
+            wrong = SchemaValidator.of(schema.source()).check(value, path);
         }
         if (wrong.isEmpty() && schema.hasRules()) {
             wrong = rules(value, schema, path);

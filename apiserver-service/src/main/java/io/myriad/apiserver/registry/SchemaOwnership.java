@@ -12,11 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.apply.FieldManager;
 import io.myriad.api.apply.FieldSet;
 import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.apply.ServerSideApply;
-import io.myriad.api.apply.Versions;
-import io.myriad.api.apply.Writer;
+import io.myriad.api.apply.VersionConverter;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** Maintains managed fields according to the schema of the kind. */
@@ -51,8 +51,8 @@ public final class SchemaOwnership implements FieldOwnership {
         ManagedFields.keepTimes(old, object, resource.type());
     }
 
-    private Writer writer(ServedResource resource, WriteRequest request) {
-        return new Writer(request.manager(), resource.kind().apiVersion(), request.subresource(),
+    private FieldManager writer(ServedResource resource, WriteRequest request) {
+        return new FieldManager(request.manager(), resource.kind().apiVersion(), request.subresource(),
                 reset(resource.strategy(), request.subresource()), clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
@@ -68,7 +68,7 @@ public final class SchemaOwnership implements FieldOwnership {
     }
 
     /** Returns the version converter. Entries written through another API group, as for Events, are dropped. */
-    private Versions versions(ServedResource resource) {
+    private VersionConverter versions(ServedResource resource) {
         return (object, apiVersion) -> {
             GroupVersionKind wanted = GroupVersionKind.of(apiVersion, resource.kind().kind());
             if (!wanted.group().equals(resource.kind().group())) {
@@ -79,7 +79,8 @@ public final class SchemaOwnership implements FieldOwnership {
             if (other == null || other.storage() != resource.storage()) {
                 return null;
             }
-            return new Versions.Versioned(other.form().convert(object.deepCopy(), resource.form()), other.type());
+            return new VersionConverter.Versioned(other.form().convert(object.deepCopy(), resource.form()),
+                    other.type());
         };
     }
 }

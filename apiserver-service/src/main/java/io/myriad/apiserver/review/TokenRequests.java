@@ -14,10 +14,10 @@ import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.apply.FieldManager;
 import io.myriad.api.apply.FieldSet;
 import io.myriad.api.apply.ManagedFields;
-import io.myriad.api.apply.Versions;
-import io.myriad.api.apply.Writer;
+import io.myriad.api.apply.VersionConverter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.apiserver.authentication.TokenIssuer;
 
@@ -55,9 +55,9 @@ public final class TokenRequests {
             spec.put("expirationSeconds", DEFAULT_SECONDS);
         }
         request.withObjectProperty("metadata");
-        ManagedFields.update(null, request, type, new Writer(manager, KIND.apiVersion(), "token",
+        ManagedFields.update(null, request, type, new FieldManager(manager, KIND.apiVersion(), "token",
                 FieldSet.ofPath("status"), clock.instant().truncatedTo(ChronoUnit.SECONDS)),
-                Versions.ONE);
+                VersionConverter.ONE);
         if (!spec.has("boundObjectRef")) {
             spec.putNull("boundObjectRef");
         }

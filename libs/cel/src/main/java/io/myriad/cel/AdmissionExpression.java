@@ -40,10 +40,10 @@ public final class AdmissionExpression {
                 return new AdmissionExpression(problem, null, type, false);
             }
             return new AdmissionExpression("",
-                    result.isPatch() ? Environment.programOfPatch(tree) : Environment.program(tree), type,
+                    result.isPatch() ? Environment.mutationProgram(tree) : Environment.program(tree), type,
                     result.isPatch());
-        } catch (CelValidationException | CelEvaluationException failure) {
-            return new AdmissionExpression("compilation failed: " + failure.getMessage(), null, SimpleType.DYN,
+        } catch (CelValidationException | CelEvaluationException e) {
+            return new AdmissionExpression("compilation failed: " + e.getMessage(), null, SimpleType.DYN,
                     false);
         }
     }
@@ -119,12 +119,12 @@ public final class AdmissionExpression {
     static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget) {
         try {
             return Environment.evaluate(program, variables, budget);
-        } catch (CostBudget.ExceededException exceeded) {
+        } catch (CostBudget.ExceededException e) {
             throw new IllegalStateException(budget.isSpent()
                     ? "validation failed due to running out of cost budget, no further validation rules will be run"
-                    : exceeded.getMessage(), exceeded);
-        } catch (CelEvaluationException failure) {
-            throw new IllegalStateException(reason(failure), failure);
+                    : e.getMessage(), e);
+        } catch (CelEvaluationException e) {
+            throw new IllegalStateException(reason(e), e);
         }
     }
 

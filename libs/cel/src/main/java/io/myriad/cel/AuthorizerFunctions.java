@@ -21,22 +21,24 @@ public final class AuthorizerFunctions {
     private static final CelType DECISION = OpaqueType.create("kubernetes.authorization.Decision");
     private static final FunctionTable TABLE = table();
 
-    private record PathCheck(Access access, String path) {}
+    private record PathCheck(CelAuthorizer access, String path) {}
 
-    private record GroupCheck(Access access, String group) {}
+    private record GroupCheck(CelAuthorizer access, String group) {}
 
-    private record ResourceCheck(Access access, String group, String resource, String subresource, String namespace,
+    private record ResourceCheck(CelAuthorizer access, String group, String resource, String subresource,
+            String namespace,
             String name, String fieldSelector) {
-        Access.Answer check(String verb, String path) {
-            return access.check(new Access.Question(verb, group, resource, subresource, namespace, name, fieldSelector,
-                    path));
+        CelAuthorizer.Decision check(String verb, String path) {
+            return access.check(
+                    new CelAuthorizer.Attributes(verb, group, resource, subresource, namespace, name, fieldSelector,
+                            path));
         }
     }
 
     private AuthorizerFunctions() {}
 
     /** Creates the variables {@code authorizer} and {@code authorizer.requestResource}. */
-    public static Map<String, Object> variables(Access access, String group, String resource, String subresource,
+    public static Map<String, Object> variables(CelAuthorizer access, String group, String resource, String subresource,
             String namespace, String name) {
         return Map.of("authorizer", access, "authorizer.requestResource",
                 new ResourceCheck(access, group, resource, subresource, namespace, name, ""));
@@ -52,15 +54,15 @@ public final class AuthorizerFunctions {
 
     private static FunctionTable table() {
         FunctionTable table = new FunctionTable();
-        List<Class<?>> access = List.of(Access.class, String.class);
+        List<Class<?>> access = List.of(CelAuthorizer.class, String.class);
         List<CelType> accessText = List.of(AUTHORIZER, SimpleType.STRING);
         table.add("path", true, PATH_CHECK, accessText, access,
-                given -> new PathCheck((Access) given[0], (String) given[1]));
+                given -> new PathCheck((CelAuthorizer) given[0], (String) given[1]));
         table.add("group", true, GROUP_CHECK, accessText, access,
-                given -> new GroupCheck((Access) given[0], (String) given[1]));
+                given -> new GroupCheck((CelAuthorizer) given[0], (String) given[1]));
         table.add("serviceAccount", true, AUTHORIZER, List.of(AUTHORIZER, SimpleType.STRING, SimpleType.STRING),
-                List.of(Access.class, String.class, String.class),
-                given -> ((Access) given[0]).ofServiceAccount((String) given[1], (String) given[2]));
+                List.of(CelAuthorizer.class, String.class, String.class),
+                given -> ((CelAuthorizer) given[0]).ofServiceAccount((String) given[1], (String) given[2]));
         table.add("resource", true, RESOURCE_CHECK, List.of(GROUP_CHECK, SimpleType.STRING),
                 List.of(GroupCheck.class, String.class), given -> {
                     GroupCheck check = (GroupCheck) given[0];
@@ -110,14 +112,14 @@ public final class AuthorizerFunctions {
 
     private static void decisions(FunctionTable table) {
         List<CelType> type = List.of(DECISION);
-        List<Class<?>> decision = List.of(Access.Answer.class);
+        List<Class<?>> decision = List.of(CelAuthorizer.Decision.class);
         table.add("allowed", true, SimpleType.BOOL, type, decision,
-                given -> ((Access.Answer) given[0]).allowed());
+                given -> ((CelAuthorizer.Decision) given[0]).allowed());
         table.add("reason", true, SimpleType.STRING, type, decision,
-                given -> ((Access.Answer) given[0]).reason());
+                given -> ((CelAuthorizer.Decision) given[0]).reason());
         table.add("errored", true, SimpleType.BOOL, type, decision,
-                given -> !((Access.Answer) given[0]).error().isEmpty());
+                given -> !((CelAuthorizer.Decision) given[0]).error().isEmpty());
         table.add("error", true, SimpleType.STRING, type, decision,
-                given -> ((Access.Answer) given[0]).error());
+                given -> ((CelAuthorizer.Decision) given[0]).error());
     }
 }

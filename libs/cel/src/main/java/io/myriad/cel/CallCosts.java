@@ -14,8 +14,8 @@ final class CallCosts {
             "greater_equals_bytes");
     private static final Set<String> SMALL_VALUES = Set.of("net.IP", "net.CIDR", "kubernetes.Quantity",
             "kubernetes.Semver", "kubernetes.NamedFormat", "kubernetes.URL");
-    private static final Extent ONE = Extent.of(1);
-    private static final Extent ADDRESS = new Extent(4, 16);
+    private static final EstimateRange ONE = EstimateRange.of(1);
+    private static final EstimateRange ADDRESS = new EstimateRange(4, 16);
     private static final int LONGEST_FORMAT = 128;
     private static final int LONGEST_NAME = 64;
 
@@ -25,17 +25,17 @@ final class CallCosts {
      * @param element the size of its elements, if it is a list
      * @param literal its value, if it is an integer literal
      */
-    record Argument(CelType type, Extent size, Extent element, @Nullable Long literal) {}
+    record Argument(CelType type, EstimateRange size, EstimateRange element, @Nullable Long literal) {}
 
     /** @param result the estimated size of the result, or null if it follows from the result type */
-    record Estimate(Extent cost, @Nullable Extent result) {}
+    record Estimate(EstimateRange cost, @Nullable EstimateRange result) {}
 
     private CallCosts() {}
 
     static Estimate estimate(String function, List<String> overloads, List<Argument> given) {
-        Extent size = given.isEmpty() ? Extent.NONE : given.getFirst().size;
+        EstimateRange size = given.isEmpty() ? EstimateRange.NONE : given.getFirst().size;
         return switch (function) {
-            case "check" -> new Estimate(Extent.of(CostTracker.AUTHORIZATION), null);
+            case "check" -> new Estimate(EstimateRange.of(CostTracker.AUTHORIZATION), null);
             case "fieldSelector", "labelSelector" -> new Estimate(CostTracker.selector(given.get(1).size), null);
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
                 new Estimate(traversal(function, given.getFirst()), null);
@@ -56,24 +56,24 @@ final class CallCosts {
             case "split" -> {
                 Long limit = given.size() > 2 ? given.get(2).literal : null;
                 yield new Estimate(size.times(2 * CostTracker.TRAVERSAL),
-                        new Extent(0, limit == null ? size.max() : limit < 0 ? Extent.UNLIMITED : limit));
+                        new EstimateRange(0, limit == null ? size.max() : limit < 0 ? EstimateRange.UNLIMITED : limit));
             }
             case "join" -> {
-                Extent text = size.times(given.getFirst().element);
+                EstimateRange text = size.times(given.getFirst().element);
                 if (given.size() > 1) {
                     text = text.plus(given.get(1).size
-                            .times(new Extent(Math.max(0, size.min() - 1), Math.max(0, size.max() - 1))));
+                            .times(new EstimateRange(Math.max(0, size.min() - 1), Math.max(0, size.max() - 1))));
                 }
                 yield new Estimate(read(text), text);
             }
-            case "find", "findAll" -> new Estimate(pattern(size, given.get(1).size), new Extent(0, size.max()));
+            case "find", "findAll" -> new Estimate(pattern(size, given.get(1).size), new EstimateRange(0, size.max()));
             case "matches" -> new Estimate(pattern(size, given.get(1).size), null);
             case "contains" -> new Estimate(read(size).times(read(given.get(1).size)), null);
             case "startsWith", "endsWith" -> new Estimate(read(given.get(1).size), null);
-            case "strings.quote" -> new Estimate(read(size), new Extent(size.min() + 2, size.max() * 2 + 2));
-            case "bytes" -> new Estimate(read(size), new Extent(size.min(), size.max() * 4));
+            case "strings.quote" -> new Estimate(read(size), new EstimateRange(size.min() + 2, size.max() * 2 + 2));
+            case "bytes" -> new Estimate(read(size), new EstimateRange(size.min(), size.max() * 4));
             case "string" -> given.getFirst().type.kind() == CelKind.BYTES
-                    ? new Estimate(read(size), new Extent(size.min() / 4, size.max()))
+                    ? new Estimate(read(size), new EstimateRange(size.min() / 4, size.max()))
                     : new Estimate(ONE, null);
             case "@in" -> new Estimate(overloads.contains("in_list") ? given.get(1).size : ONE, null);
             case "sets.contains", "sets.intersects" -> new Estimate(size.times(given.get(1).size).plus(ONE), null);
@@ -81,16 +81,17 @@ final class CallCosts {
             case "slice" -> {
                 Long start = given.get(1).literal;
                 Long end = given.get(2).literal;
-                yield listed(1, Extent.of(Math.max(0, (end == null ? size.max() : end) - (start == null ? 0 : start))));
+                yield listed(1,
+                        EstimateRange.of(Math.max(0, (end == null ? size.max() : end) - (start == null ? 0 : start))));
             }
             case "lists.range" -> {
                 Long count = given.getFirst().literal;
-                yield listed(1, Extent.of(count == null ? Extent.UNLIMITED : count));
+                yield listed(1, EstimateRange.of(count == null ? EstimateRange.UNLIMITED : count));
             }
             case "reverse" -> listed(1, size);
             case "flatten" -> {
                 Long depth = given.size() > 1 ? given.get(1).literal : Long.valueOf(1);
-                yield listed(depth == null ? Extent.UNLIMITED : depth, size);
+                yield listed(depth == null ? EstimateRange.UNLIMITED : depth, size);
             }
             case "distinct" -> listed(2, size.times(size));
             case "sort", SortBy.FUNCTION -> sorted(given.getLast());
@@ -100,19 +101,19 @@ final class CallCosts {
         };
     }
 
-    private static Extent read(Extent size) {
+    private static EstimateRange read(EstimateRange size) {
         return size.times(CostTracker.TRAVERSAL);
     }
 
-    private static Extent parsed(Argument argument) {
-        return argument.type.kind() == CelKind.STRING ? read(argument.size) : Extent.NONE;
+    private static EstimateRange parsed(Argument argument) {
+        return argument.type.kind() == CelKind.STRING ? read(argument.size) : EstimateRange.NONE;
     }
 
-    private static Extent pattern(Extent text, Extent pattern) {
+    private static EstimateRange pattern(EstimateRange text, EstimateRange pattern) {
         return read(text.plus(ONE)).times(pattern.times(CostTracker.PATTERN));
     }
 
-    private static Extent traversal(String function, Argument list) {
+    private static EstimateRange traversal(String function, Argument list) {
         if (list.type.parameters().isEmpty()) {
             return function.equals("includes") ? list.size : read(list.size);
         }
@@ -122,18 +123,18 @@ final class CallCosts {
         };
     }
 
-    private static Extent compared(List<Argument> given) {
+    private static EstimateRange compared(List<Argument> given) {
         Argument one = given.getFirst();
         Argument other = given.get(1);
         if (one.type.equals(other.type) && SMALL_VALUES.contains(one.type.name())) {
-            return one.type.name().equals("kubernetes.NamedFormat") ? read(new Extent(1, LONGEST_NAME)) : ONE;
+            return one.type.name().equals("kubernetes.NamedFormat") ? read(new EstimateRange(1, LONGEST_NAME)) : ONE;
         }
         double max = Math.min(one.size.max(), other.size.max());
-        return read(new Extent(max > 0 ? 1 : 0, max));
+        return read(new EstimateRange(max > 0 ? 1 : 0, max));
     }
 
-    private static Estimate listed(double factor, Extent size) {
-        return new Estimate(size.times(factor).plus(Extent.of(1 + CostTracker.LIST)), size);
+    private static Estimate listed(double factor, EstimateRange size) {
+        return new Estimate(size.times(factor).plus(EstimateRange.of(1 + CostTracker.LIST)), size);
     }
 
     /** @param keys the sort keys of the elements */
@@ -146,13 +147,13 @@ final class CallCosts {
     }
 
     /** Estimates the length of a string after {@code replace}. */
-    private static Extent replaced(Extent text, Extent old, Extent with) {
+    private static EstimateRange replaced(EstimateRange text, EstimateRange old, EstimateRange with) {
         double max = old.min() == 0 ? text.max() + 1 : with.max() <= old.min() ? 0 : Math.ceil(text.max() / old.min());
         double keptAtMost = old.min() == 0 || with.max() <= old.min() ? text.max() : 0;
         double min = old.max() == 0
                 ? text.min() + 1
                 : old.max() <= with.min() ? 0 : Math.ceil(text.min() / old.max());
         double keptAtLeast = old.max() == 0 || old.max() <= with.min() ? text.min() : 0;
-        return new Extent(min, max).times(with).plus(new Extent(keptAtLeast, keptAtMost));
+        return new EstimateRange(min, max).times(with).plus(new EstimateRange(keptAtLeast, keptAtMost));
     }
 }

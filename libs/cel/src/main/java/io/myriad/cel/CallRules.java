@@ -61,8 +61,8 @@ final class CallRules implements CelAstValidator {
         }
         try {
             Regex.compile(argument.constant().stringValue());
-        } catch (IllegalArgumentException malformed) {
-            issues.addError(argument.id(), "invalid " + function + " argument: " + malformed.getMessage());
+        } catch (IllegalArgumentException e) {
+            issues.addError(argument.id(), "invalid " + function + " argument: " + e.getMessage());
         }
     }
 

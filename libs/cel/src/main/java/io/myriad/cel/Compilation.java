@@ -61,12 +61,12 @@ final class Compilation {
         SchemaTypes types = new SchemaTypes(true);
         CelType self = Objects.requireNonNullElse(types.of(schema), SimpleType.DYN);
         try {
-            CelCompiler compiler = compiler(Environment.compilerOfStored(), types, self, optionalOldSelf(rule));
+            CelCompiler compiler = compiler(Environment.storedRuleCompiler(), types, self, optionalOldSelf(rule));
             CelAbstractSyntaxTree tree = Environment.checkTypes(compiler, rule.expression());
             CompiledRule compiled = new CompiledRule(rule, Environment.program(tree), usesOldSelf(tree), null, "", "",
                     0, 0);
             return rule.messageExpression().isEmpty() ? compiled : withMessage(compiled, compiler);
-        } catch (CelValidationException | CelEvaluationException failure) {
+        } catch (CelValidationException | CelEvaluationException e) {
             return refused;
         }
     }
@@ -91,8 +91,8 @@ final class Compilation {
             CompiledRule compiled = new CompiledRule(rule, Environment.program(tree), usesOldSelf(tree), null, "", "",
                     CostEstimate.of(tree, schema), 0);
             return rule.messageExpression().isEmpty() ? compiled : withMessage(compiled, compiler);
-        } catch (CelValidationException | CelEvaluationException failure) {
-            return failed(rule, "compilation failed: " + failure.getMessage());
+        } catch (CelValidationException | CelEvaluationException e) {
+            return failed(rule, "compilation failed: " + e.getMessage());
         }
     }
 
@@ -102,8 +102,8 @@ final class Compilation {
             return tree.getResultType().equals(SimpleType.STRING)
                     ? compiled.withMessage(Environment.program(tree), "", CostEstimate.of(tree, schema))
                     : compiled.withMessage(null, "messageExpression must evaluate to a string", 0);
-        } catch (CelValidationException | CelEvaluationException failure) {
-            return compiled.withMessage(null, "messageExpression compilation failed: " + failure.getMessage(), 0);
+        } catch (CelValidationException | CelEvaluationException e) {
+            return compiled.withMessage(null, "messageExpression compilation failed: " + e.getMessage(), 0);
         }
     }
 

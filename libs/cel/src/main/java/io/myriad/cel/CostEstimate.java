@@ -27,10 +27,10 @@ import io.myriad.api.custom.Structural;
  */
 final class CostEstimate {
     /** The estimated sizes of the keys and values in a list or map. */
-    private record Elements(boolean inList, Extent keys, Extent values) {}
+    private record Elements(boolean inList, EstimateRange keys, EstimateRange values) {}
 
     /** A variable of a comprehension. */
-    private record Local(List<String> path, @Nullable Extent size, @Nullable Elements elements) {}
+    private record Local(List<String> path, @Nullable EstimateRange size, @Nullable Elements elements) {}
 
     /** Provides size limits for the input values of an expression. */
     interface Sizes {
@@ -40,12 +40,12 @@ final class CostEstimate {
          * @param path a variable followed by field names, {@code @items}, {@code @keys} or {@code @values}
          */
         @Nullable
-        Extent at(List<String> path);
+        EstimateRange at(List<String> path);
     }
 
     private final CelAbstractSyntaxTree tree;
     private final Sizes declared;
-    private final Map<Long, Extent> sizes = new HashMap<>();
+    private final Map<Long, EstimateRange> sizes = new HashMap<>();
     private final Map<Long, Elements> elements = new HashMap<>();
     private final Map<Long, List<String>> paths = new HashMap<>();
     private final Map<String, Deque<Local>> locals = new HashMap<>();
@@ -65,64 +65,64 @@ final class CostEstimate {
         return new CostEstimate(tree, declared).cost(tree.getExpr()).max();
     }
 
-    private Extent cost(CelExpr node) {
+    private EstimateRange cost(CelExpr node) {
         return switch (node.getKind()) {
             case IDENT -> {
                 Local local = local(node.ident().name());
                 paths.put(node.id(), local == null ? List.of(node.ident().name()) : local.path);
-                yield Extent.of(1);
+                yield EstimateRange.of(1);
             }
             case SELECT -> select(node);
             case CALL -> call(node);
             case LIST -> list(node);
             case MAP -> map(node);
             case STRUCT -> {
-                Extent sum = Extent.of(CostTracker.STRUCTURE);
+                EstimateRange sum = EstimateRange.of(CostTracker.STRUCTURE);
                 for (CelExpr.CelStruct.Entry entry : node.struct().entries()) {
                     sum = sum.plus(cost(entry.value()));
                 }
                 yield sum;
             }
             case COMPREHENSION -> isBinding(node.comprehension()) ? binding(node) : comprehension(node);
-            default -> Extent.NONE;
+            default -> EstimateRange.NONE;
         };
     }
 
-    private Extent select(CelExpr node) {
+    private EstimateRange select(CelExpr node) {
         CelExpr operand = node.select().operand();
-        Extent cost = cost(operand);
+        EstimateRange cost = cost(operand);
         if (node.select().testOnly()) {
             return cost;
         }
         paths.put(node.id(), below(path(operand), node.select().field()));
         return switch (type(operand).kind()) {
-            case MAP, STRUCT, TYPE_PARAM -> cost.plus(Extent.of(1));
+            case MAP, STRUCT, TYPE_PARAM -> cost.plus(EstimateRange.of(1));
             default -> cost;
         };
     }
 
-    private Extent list(CelExpr node) {
-        Extent cost = Extent.of(CostTracker.LIST);
-        Extent values = null;
+    private EstimateRange list(CelExpr node) {
+        EstimateRange cost = EstimateRange.of(CostTracker.LIST);
+        EstimateRange values = null;
         for (CelExpr element : node.list().elements()) {
             cost = cost.plus(cost(element));
             values = values == null ? size(element) : values.or(size(element));
         }
-        elements.put(node.id(), new Elements(true, Extent.of(1), values == null ? Extent.NONE : values));
+        elements.put(node.id(), new Elements(true, EstimateRange.of(1), values == null ? EstimateRange.NONE : values));
         return cost;
     }
 
-    private Extent map(CelExpr node) {
-        Extent cost = Extent.of(CostTracker.MAP);
-        Extent keys = null;
-        Extent values = null;
+    private EstimateRange map(CelExpr node) {
+        EstimateRange cost = EstimateRange.of(CostTracker.MAP);
+        EstimateRange keys = null;
+        EstimateRange values = null;
         for (CelExpr.CelMap.Entry entry : node.map().entries()) {
             cost = cost.plus(cost(entry.key())).plus(cost(entry.value()));
             keys = keys == null ? size(entry.key()) : keys.or(size(entry.key()));
             values = values == null ? size(entry.value()) : values.or(size(entry.value()));
         }
-        elements.put(node.id(), new Elements(false, keys == null ? Extent.NONE : keys,
-                values == null ? Extent.NONE : values));
+        elements.put(node.id(), new Elements(false, keys == null ? EstimateRange.NONE : keys,
+                values == null ? EstimateRange.NONE : values));
         return cost;
     }
 
@@ -134,9 +134,9 @@ final class CostEstimate {
                 && !loop.loopCondition().constant().booleanValue();
     }
 
-    private Extent binding(CelExpr node) {
+    private EstimateRange binding(CelExpr node) {
         CelExpr.CelComprehension loop = node.comprehension();
-        Extent cost = cost(loop.iterRange()).plus(cost(loop.accuInit()));
+        EstimateRange cost = cost(loop.iterRange()).plus(cost(loop.accuInit()));
         push(loop.accuVar(), new Local(path(loop.accuInit()), known(loop.accuInit()), elements(loop.accuInit())));
         cost = cost.plus(cost(loop.result()));
         pop(loop.accuVar());
@@ -144,15 +144,15 @@ final class CostEstimate {
         return cost;
     }
 
-    private Extent comprehension(CelExpr node) {
+    private EstimateRange comprehension(CelExpr node) {
         CelExpr.CelComprehension loop = node.comprehension();
         CelExpr range = loop.iterRange();
-        Extent cost = cost(range).plus(cost(loop.accuInit()));
+        EstimateRange cost = cost(range).plus(cost(loop.accuInit()));
         push(loop.accuVar(), new Local(path(loop.accuInit()), known(loop.accuInit()), elements(loop.accuInit())));
         Elements inside = elements(range);
         boolean inList = inside != null ? inside.inList : type(range).kind() == CelKind.LIST;
-        Extent keys = inside == null ? null : inside.keys;
-        Extent values = inside == null ? null : inside.values;
+        EstimateRange keys = inside == null ? null : inside.keys;
+        EstimateRange values = inside == null ? null : inside.values;
         Local key = new Local(below(path(range), inList ? "@indices" : "@keys"), keys, null);
         Local value = new Local(below(path(range), inList ? "@items" : "@values"), values, null);
         boolean two = !loop.iterVar2().isEmpty();
@@ -160,14 +160,14 @@ final class CostEstimate {
         if (two) {
             push(loop.iterVar2(), value);
         }
-        Extent step = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
+        EstimateRange step = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
         pop(loop.iterVar());
         if (two) {
             pop(loop.iterVar2());
         }
         cost = cost.plus(cost(loop.result()));
         pop(loop.accuVar());
-        Extent count = size(range);
+        EstimateRange count = size(range);
         switch (loop.accuInit().getKind()) {
             case CONSTANT -> sizes.put(node.id(), size(loop.accuInit()));
             case LIST, MAP -> {
@@ -184,12 +184,12 @@ final class CostEstimate {
         return cost.plus(count.times(step));
     }
 
-    private Extent call(CelExpr node) {
+    private EstimateRange call(CelExpr node) {
         CelExpr.CelCall call = node.call();
-        List<Extent> costs = new ArrayList<>();
-        Extent sum = Extent.NONE;
+        List<EstimateRange> costs = new ArrayList<>();
+        EstimateRange sum = EstimateRange.NONE;
         for (CelExpr argument : call.args()) {
-            Extent cost = cost(argument);
+            EstimateRange cost = cost(argument);
             costs.add(cost);
             sum = sum.plus(cost);
         }
@@ -201,10 +201,10 @@ final class CostEstimate {
         switch (call.function()) {
             case "dyn" -> {
                 copy(call.args().getFirst(), node);
-                return sum.plus(Extent.of(1));
+                return sum.plus(EstimateRange.of(1));
             }
             case "_&&_", "_||_" -> {
-                return new Extent(costs.getFirst().min(), sum.max());
+                return new EstimateRange(costs.getFirst().min(), sum.max());
             }
             case "_?_:_" -> {
                 CelExpr yes = call.args().get(1);
@@ -221,7 +221,7 @@ final class CostEstimate {
                 if (inside != null) {
                     sizes.put(node.id(), inside.values);
                 }
-                return sum.plus(Extent.of(1));
+                return sum.plus(EstimateRange.of(1));
             }
             case "_+_" -> {
                 return sum.plus(sum(node, overloads));
@@ -236,17 +236,17 @@ final class CostEstimate {
         }
     }
 
-    private Extent sum(CelExpr node, List<String> overloads) {
+    private EstimateRange sum(CelExpr node, List<String> overloads) {
         CelExpr one = node.call().args().get(0);
         CelExpr other = node.call().args().get(1);
         boolean texts = overloads.contains("add_string") || overloads.contains("add_bytes");
         if (!texts && !overloads.contains("add_list")) {
-            return Extent.of(1);
+            return EstimateRange.of(1);
         }
-        Extent size = size(one).plus(size(other));
+        EstimateRange size = size(one).plus(size(other));
         sizes.put(node.id(), size);
         join(elements(one), elements(other), node);
-        return texts ? size.times(CostTracker.TRAVERSAL) : Extent.of(1);
+        return texts ? size.times(CostTracker.TRAVERSAL) : EstimateRange.of(1);
     }
 
     /** Returns the arguments of a call, preceded by its target if it has one. */
@@ -257,11 +257,11 @@ final class CostEstimate {
         List<CallCosts.Argument> arguments = new ArrayList<>(all.size());
         for (CelExpr argument : all) {
             List<String> path = path(argument);
-            Extent element = path.isEmpty() || isAccumulator(path.getFirst())
+            EstimateRange element = path.isEmpty() || isAccumulator(path.getFirst())
                     ? null
                     : declared.at(below(path, "@items"));
             arguments.add(new CallCosts.Argument(type(argument), size(argument),
-                    element == null ? Extent.UNKNOWN : element, literal(argument)));
+                    element == null ? EstimateRange.UNKNOWN : element, literal(argument)));
         }
         return arguments;
     }
@@ -279,7 +279,7 @@ final class CostEstimate {
     }
 
     private void copy(CelExpr from, CelExpr to) {
-        Extent size = known(from);
+        EstimateRange size = known(from);
         if (size != null) {
             sizes.put(to.id(), size);
         }
@@ -321,22 +321,22 @@ final class CostEstimate {
         return longer;
     }
 
-    private Extent size(CelExpr node) {
-        Extent known = known(node);
-        return known == null ? Extent.UNKNOWN : known;
+    private EstimateRange size(CelExpr node) {
+        EstimateRange known = known(node);
+        return known == null ? EstimateRange.UNKNOWN : known;
     }
 
     /**
      * Returns the size of a value from an earlier estimate, its literal, its schema or its type; null if it is unknown.
      */
-    private @Nullable Extent known(CelExpr node) {
-        Extent computed = sizes.get(node.id());
+    private @Nullable EstimateRange known(CelExpr node) {
+        EstimateRange computed = sizes.get(node.id());
         if (computed != null) {
             return computed;
         }
         switch (node.getKind()) {
             case CONSTANT -> {
-                return Extent.of(switch (node.constant().getKind()) {
+                return EstimateRange.of(switch (node.constant().getKind()) {
                     case STRING_VALUE -> node.constant().stringValue().codePointCount(0,
                             node.constant().stringValue().length());
                     case BYTES_VALUE -> node.constant().bytesValue().size();
@@ -344,22 +344,22 @@ final class CostEstimate {
                 });
             }
             case LIST -> {
-                return Extent.of(node.list().elements().size());
+                return EstimateRange.of(node.list().elements().size());
             }
             case MAP -> {
-                return Extent.of(node.map().entries().size());
+                return EstimateRange.of(node.map().entries().size());
             }
             default -> {
                 // Fall back to the schema and the type below.
             }
         }
         List<String> path = path(node);
-        Extent limit = path.isEmpty() ? null : declared.at(path);
+        EstimateRange limit = path.isEmpty() ? null : declared.at(path);
         if (limit != null) {
             return limit;
         }
         if (isScalar(type(node))) {
-            return Extent.of(1);
+            return EstimateRange.of(1);
         }
         Local local = node.getKind() == Kind.IDENT ? local(node.ident().name()) : null;
         return local == null ? null : local.size;

@@ -101,7 +101,7 @@ final class CostTracker implements CelEvaluationListener {
         return switch (call.function()) {
             case "_&&_", "_||_", "_?_:_", "join" -> 0;
             case "check" -> AUTHORIZATION;
-            case "fieldSelector", "labelSelector" -> (long) selector(Extent.of(size(argument(call, 1)))).max();
+            case "fieldSelector", "labelSelector" -> (long) selector(EstimateRange.of(size(argument(call, 1)))).max();
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
                 Math.max(1, traversal(argument(call, 0)));
             case "url", "isURL", "jsonpatch.escapeKey", "lowerAscii", "upperAscii", "substring", "trim", "cidr", "isIP",
@@ -133,8 +133,8 @@ final class CostTracker implements CelEvaluationListener {
     }
 
     /** Returns the cost of parsing a selector, assuming at least two characters per requirement. */
-    static Extent selector(Extent length) {
-        return Extent.of(LIST).plus(length.times(TRAVERSAL)).plus(length.times(0.5).times(LIST + STRUCTURE));
+    static EstimateRange selector(EstimateRange length) {
+        return EstimateRange.of(LIST).plus(length.times(TRAVERSAL)).plus(length.times(0.5).times(LIST + STRUCTURE));
     }
 
     private static long sum(@Nullable Object one, @Nullable Object other) {

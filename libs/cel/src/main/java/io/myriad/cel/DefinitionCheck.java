@@ -16,21 +16,21 @@ final class DefinitionCheck {
     private static final double MAX_COST = 10_000_000;
     private static final double MAX_TOTAL_COST = 100_000_000;
     /** Number of most expensive rules that are reported when the total cost limit is exceeded. */
-    private static final int NAMED = 4;
+    private static final int REPORTED_RULES = 4;
     /** The cardinality within unbounded lists and maps. It is then estimated from the maximum request size. */
     private static final double UNLIMITED = -1;
 
-    private record Costly(String path, double cost) {}
+    private record RuleCost(String path, double cost) {}
 
     private final List<FieldError> errors = new ArrayList<>();
-    private final List<Costly> costs = new ArrayList<>();
+    private final List<RuleCost> costs = new ArrayList<>();
 
     List<FieldError> check(Structural schema, String path) {
         check(schema, path, "", 1);
-        double total = costs.stream().mapToDouble(Costly::cost).sum();
+        double total = costs.stream().mapToDouble(RuleCost::cost).sum();
         if (total > MAX_TOTAL_COST) {
             costs.stream().filter(rule -> rule.cost >= MAX_TOTAL_COST / 100)
-                    .sorted(Comparator.comparingDouble(Costly::cost).reversed()).limit(NAMED)
+                    .sorted(Comparator.comparingDouble(RuleCost::cost).reversed()).limit(REPORTED_RULES)
                     .forEach(rule -> errors.add(FieldError.forbidden(rule.path, "contributed to estimated rule cost "
                             + "total exceeding cost limit for entire OpenAPIv3 schema")));
             errors.add(FieldError.forbidden(path, tooCostly(
@@ -77,7 +77,7 @@ final class DefinitionCheck {
     }
 
     private void observe(String path, String name, double cost) {
-        costs.add(new Costly(path, cost));
+        costs.add(new RuleCost(path, cost));
         if (cost > MAX_COST) {
             errors.add(FieldError.forbidden(path, tooCostly(name, cost, MAX_COST)));
         }

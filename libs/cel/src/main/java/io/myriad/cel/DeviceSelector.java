@@ -28,10 +28,10 @@ public final class DeviceSelector {
     private static final String DEVICE = "kubernetes.DRADevice";
     /** The cost limit for evaluating a selector on one device. */
     private static final double MAX_COST = 1_000_000;
-    private static final Extent MAX_ENTRIES = new Extent(0, 32);
-    private static final Extent MAX_DOMAIN = new Extent(0, 63);
-    private static final Extent MAX_NAME = new Extent(0, 32);
-    private static final Extent MAX_VALUE = new Extent(0, 64);
+    private static final EstimateRange MAX_ENTRIES = new EstimateRange(0, 32);
+    private static final EstimateRange MAX_DOMAIN = new EstimateRange(0, 63);
+    private static final EstimateRange MAX_NAME = new EstimateRange(0, 32);
+    private static final EstimateRange MAX_VALUE = new EstimateRange(0, 64);
     private static final Map<String, CelType> FIELDS = Map.of("driver", SimpleType.STRING, "allowMultipleAllocations",
             SimpleType.BOOL, "attributes", byDomain(SimpleType.ANY), "capacity",
             byDomain(KubernetesFunctions.QUANTITY));
@@ -71,7 +71,7 @@ public final class DeviceSelector {
     }
 
     /** Returns the size limits of a device's fields, for cost estimation. */
-    private static @Nullable Extent size(List<String> path) {
+    private static @Nullable EstimateRange size(List<String> path) {
         String last = path.getLast();
         if (!path.getFirst().equals("device")) {
             return null;
@@ -79,7 +79,7 @@ public final class DeviceSelector {
         return switch (path.size()) {
             case 2 -> switch (last) {
                 case "driver" -> MAX_DOMAIN;
-                case "allowMultipleAllocations" -> Extent.of(1);
+                case "allowMultipleAllocations" -> EstimateRange.of(1);
                 default -> MAX_ENTRIES;
             };
             case 3 -> last.equals("@keys") ? MAX_DOMAIN : MAX_ENTRIES;
@@ -99,8 +99,8 @@ public final class DeviceSelector {
             }
             return new DeviceSelector("", CostEstimate.of(tree, DeviceSelector::size),
                     Environment.program(tree));
-        } catch (CelValidationException | CelEvaluationException failure) {
-            return new DeviceSelector("compilation failed: " + failure.getMessage(), 0, null);
+        } catch (CelValidationException | CelEvaluationException e) {
+            return new DeviceSelector("compilation failed: " + e.getMessage(), 0, null);
         }
     }
 

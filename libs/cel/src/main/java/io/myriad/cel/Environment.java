@@ -55,7 +55,7 @@ final class Environment {
             .strings(CelStringExtensions.Function.REVERSE);
     private static final CelListsExtensions LISTS = CelExtensions.lists(SLICE, DISTINCT, REVERSE, SORT);
     private static final CelRuntime RUNTIME = runtime(OPTIONS).build();
-    private static final CelRuntime RUNTIME_OF_PATCHES = runtime(OPTIONS.toBuilder().enableCelValue(true).build())
+    private static final CelRuntime MUTATION_RUNTIME = runtime(OPTIONS.toBuilder().enableCelValue(true).build())
             .setValueProvider(new PatchValues()).build();
 
     private Environment() {}
@@ -86,13 +86,13 @@ final class Environment {
      * Returns the compiler for stored rules. It also has functions that earlier versions of Myriad accepted beyond
      * Kubernetes' environment, so that objects of such definitions can still be written.
      */
-    static CelCompilerBuilder compilerOfStored() {
+    static CelCompilerBuilder storedRuleCompiler() {
         return compiler().addLibraries(REVERSE_STRING, CelExtensions.encoders(OPTIONS), CelExtensions.math(OPTIONS),
                 CelExtensions.bindings());
     }
 
     /** Returns the compiler for mutation expressions. */
-    static CelCompilerBuilder compilerOfPatches() {
+    static CelCompilerBuilder mutationCompiler() {
         return compiler().addFunctionDeclarations(PatchFunctions.declarations());
     }
 
@@ -122,8 +122,8 @@ final class Environment {
     }
 
     /** Creates the program of a mutation expression. */
-    static Program programOfPatch(CelAbstractSyntaxTree tree) throws CelEvaluationException {
-        return new Program(RUNTIME_OF_PATCHES, tree);
+    static Program mutationProgram(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+        return new Program(MUTATION_RUNTIME, tree);
     }
 
     /**
@@ -133,8 +133,8 @@ final class Environment {
      */
     static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget)
             throws CelEvaluationException {
-        long limit = budget.ofNextCall();
-        WorkTracker work = new WorkTracker(budget.stepsOfNextCall());
+        long limit = budget.nextCallLimit();
+        WorkTracker work = new WorkTracker(budget.nextCallStepLimit());
         CostTracker tracker = new CostTracker(program, limit, work);
         try {
             Object result = ScopedValue.where(WorkTracker.CURRENT, work)
@@ -144,13 +144,13 @@ final class Environment {
                 throw new CostBudget.ExceededException();
             }
             return result;
-        } catch (CelEvaluationException failure) {
-            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        } catch (CelEvaluationException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof CostBudget.ExceededException exceeded) {
                     throw exceeded;
                 }
             }
-            throw failure;
+            throw e;
         } finally {
             budget.spend(tracker.cost(), work.steps());
         }

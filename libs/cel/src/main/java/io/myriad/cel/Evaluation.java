@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.custom.Correlated;
+import io.myriad.api.custom.CorrelatedObject;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.value.JsonValues;
 
@@ -29,11 +29,12 @@ final class Evaluation {
     private boolean over;
 
     List<FieldError> run(SchemaProgram program, JsonNode object, @Nullable JsonNode old) {
-        evaluate(program, object, old, old == null ? null : new Correlated(object, old, program.schema()), "");
+        evaluate(program, object, old, old == null ? null : new CorrelatedObject(object, old, program.schema()), "");
         return errors;
     }
 
-    private void evaluate(SchemaProgram program, JsonNode value, @Nullable JsonNode old, @Nullable Correlated change,
+    private void evaluate(SchemaProgram program, JsonNode value, @Nullable JsonNode old,
+            @Nullable CorrelatedObject change,
             String path) {
         if (over || value.isNull()) {
             return;
@@ -60,14 +61,14 @@ final class Evaluation {
         } else if (value.isArray() && program.items() != null) {
             SchemaProgram items = program.items();
             for (int i = 0; i < value.size(); i++) {
-                evaluate(items, value.get(i), earlier(program.schema(), value.get(i), before),
+                evaluate(items, value.get(i), oldElement(program.schema(), value.get(i), before),
                         change == null ? null : change.element(i), path + "[" + i + "]");
             }
         }
     }
 
     /** Returns the element of the old list that has the same map keys, or null. */
-    private static @Nullable JsonNode earlier(Structural list, JsonNode element, @Nullable JsonNode old) {
+    private static @Nullable JsonNode oldElement(Structural list, JsonNode element, @Nullable JsonNode old) {
         if (!(old instanceof ArrayNode elements) || !list.listType().equals("map")) {
             return null;
         }
@@ -93,7 +94,7 @@ final class Evaluation {
     }
 
     private void evaluateRules(SchemaProgram program, JsonNode value, @Nullable JsonNode old,
-            @Nullable Correlated change, String path) {
+            @Nullable CorrelatedObject change, String path) {
         Map<String, Object> variables = new HashMap<>();
         variables.put("self", SchemaValues.of(value, program.schema()));
         Object oldSelf = old == null ? null : SchemaValues.of(old, program.schema());
@@ -115,7 +116,7 @@ final class Evaluation {
     }
 
     private void evaluateRule(CompiledRule compiled, Map<String, Object> variables, Structural schema, JsonNode value,
-            @Nullable Correlated change, String path) {
+            @Nullable CorrelatedObject change, String path) {
         String described = compiled.rule().message().isEmpty()
                 ? compiled.rule().expression()
                 : compiled.rule().message();
@@ -128,15 +129,15 @@ final class Evaluation {
             if (Boolean.TRUE.equals(Environment.evaluate(program, variables, budget))) {
                 return;
             }
-        } catch (CostBudget.ExceededException tooMuch) {
+        } catch (CostBudget.ExceededException e) {
             over = true;
             add(path, schema.type(), budget.isSpent()
                     ? "validation failed due to running out of cost budget, no further validation rules will be run"
-                    : "'" + tooMuch.getMessage() + "': no further validation rules will be run due to call cost "
+                    : "'" + e.getMessage() + "': no further validation rules will be run due to call cost "
                             + "exceeds limit for rule: " + described);
             return;
-        } catch (CelEvaluationException failure) {
-            add(path, schema.type(), AdmissionExpression.reason(failure) + " evaluating rule: " + described);
+        } catch (CelEvaluationException e) {
+            add(path, schema.type(), AdmissionExpression.reason(e) + " evaluating rule: " + described);
             return;
         }
         boolean forgiven = !compiled.usesOldSelf() && change != null && change.isUnchanged();
@@ -173,7 +174,7 @@ final class Evaluation {
                 if (fits) {
                     return text;
                 }
-            } catch (CelEvaluationException | CostBudget.ExceededException failure) {
+            } catch (CelEvaluationException | CostBudget.ExceededException e) {
                 // Fall back to the rule's static message.
             }
         }

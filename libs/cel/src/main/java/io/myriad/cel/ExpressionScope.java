@@ -117,7 +117,7 @@ public final class ExpressionScope {
         try {
             return CelNavigableAst.fromAst(Environment.check(compiler(null), expression)).getRoot().allNodes()
                     .anyMatch(node -> selects(node.expr(), variable, field));
-        } catch (CelValidationException invalid) {
+        } catch (CelValidationException e) {
             return false;
         }
     }
@@ -132,7 +132,7 @@ public final class ExpressionScope {
 
     /** @param patches the types for a mutation expression; otherwise null */
     CelCompiler compiler(@Nullable PatchTypes patches) {
-        CelCompilerBuilder builder = patches == null ? Environment.compiler() : Environment.compilerOfPatches();
+        CelCompilerBuilder builder = patches == null ? Environment.compiler() : Environment.mutationCompiler();
         names.forEach(builder::addVar);
         CelTypeProvider types = new AdmissionTypes(AdmissionTypes.variables(variables), patches);
         return builder

@@ -61,7 +61,7 @@ final class FunctionTable {
         try {
             attempt.run();
             return true;
-        } catch (CelEvaluationException none) {
+        } catch (CelEvaluationException e) {
             return false;
         }
     }

@@ -16,8 +16,8 @@ import dev.cel.runtime.CelEvaluationException;
  */
 final class GrowingFunctions {
     /** Maximum length of a result. Building a longer string would exceed the per-call cost limit. */
-    static final int MAX_CHARACTERS = (int) (CostBudget.OF_CALL / (2 * CostTracker.TRAVERSAL));
-    private static final long MAX_ELEMENTS = CostBudget.OF_CALL;
+    static final int MAX_CHARACTERS = (int) (CostBudget.PER_CALL_LIMIT / (2 * CostTracker.TRAVERSAL));
+    private static final long MAX_ELEMENTS = CostBudget.PER_CALL_LIMIT;
 
     private GrowingFunctions() {}
 

@@ -13,7 +13,7 @@ final class Identifiers {
     /**
      * Whether a field named like a reserved word can also be selected without escaping, as in {@code self.namespace}.
      */
-    static boolean isPlainToo(String name) {
+    static boolean isSelectableUnescaped(String name) {
         return switch (name) {
             case "true", "false", "null", "in" -> false;
             default -> KEYWORDS.contains(name);

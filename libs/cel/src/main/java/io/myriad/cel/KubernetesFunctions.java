@@ -144,8 +144,8 @@ final class KubernetesFunctions {
     private static Matcher matcher(Object[] arguments) throws CelEvaluationException {
         try {
             return WorkTracker.CURRENT.get().matcher((String) arguments[1], (String) arguments[0]);
-        } catch (IllegalArgumentException malformed) {
-            throw FunctionTable.failure("Illegal regex: " + malformed.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw FunctionTable.failure("Illegal regex: " + e.getMessage());
         }
     }
 
@@ -238,7 +238,7 @@ final class KubernetesFunctions {
     private static long integer(Quantity quantity) throws CelEvaluationException {
         try {
             return quantity.amount().longValueExact();
-        } catch (ArithmeticException none) {
+        } catch (ArithmeticException e) {
             throw FunctionTable.failure("cannot convert value to integer");
         }
     }
@@ -254,8 +254,8 @@ final class KubernetesFunctions {
     private static Quantity quantity(String text) throws CelEvaluationException {
         try {
             return Quantity.parse(text);
-        } catch (IllegalArgumentException none) {
-            throw FunctionTable.failure(String.valueOf(none.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw FunctionTable.failure(String.valueOf(e.getMessage()));
         }
     }
 }

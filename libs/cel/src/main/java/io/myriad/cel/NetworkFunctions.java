@@ -109,7 +109,7 @@ final class NetworkFunctions {
                 if (v6 == (address.getAddress().length == 16)) {
                     return address;
                 }
-            } catch (IllegalArgumentException none) {
+            } catch (IllegalArgumentException e) {
                 // Reported below.
             }
         }
@@ -119,8 +119,8 @@ final class NetworkFunctions {
     private static InetAddress address(byte[] bytes) throws CelEvaluationException {
         try {
             return InetAddress.getByAddress(bytes);
-        } catch (UnknownHostException impossible) {
-            throw FunctionTable.failure(String.valueOf(impossible.getMessage()));
+        } catch (UnknownHostException e) {
+            throw FunctionTable.failure(String.valueOf(e.getMessage()));
         }
     }
 

@@ -37,8 +37,8 @@ public final class PolicyTypeCheck {
         try {
             Environment.check(scope.compiler(null), expression);
             return "";
-        } catch (CelValidationException failure) {
-            return CANDIDATES.matcher(String.valueOf(failure.getMessage())).replaceAll("");
+        } catch (CelValidationException e) {
+            return CANDIDATES.matcher(String.valueOf(e.getMessage())).replaceAll("");
         }
     }
 }

@@ -24,7 +24,7 @@ final class SchemaSizes {
     }
 
     /** Returns the range of the element or character count of the value at a path, or null if it is unknown. */
-    static @Nullable Extent at(Structural root, List<String> path) {
+    static @Nullable EstimateRange at(Structural root, List<String> path) {
         Structural schema = root;
         for (String step : path) {
             Structural next = switch (step) {
@@ -33,11 +33,11 @@ final class SchemaSizes {
                 default -> field(schema, step);
             };
             if (next == null) {
-                return step.equals("@keys") && schema.additional() != null ? Extent.NONE : null;
+                return step.equals("@keys") && schema.additional() != null ? EstimateRange.NONE : null;
             }
             schema = next;
         }
-        return new Extent(0, elements(schema));
+        return new EstimateRange(0, elements(schema));
     }
 
     private static @Nullable Structural field(Structural schema, String identifier) {

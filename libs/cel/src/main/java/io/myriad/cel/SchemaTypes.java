@@ -89,7 +89,7 @@ final class SchemaTypes implements CelTypeProvider {
             CelType type = identifier.isEmpty() || fields.containsKey(identifier) ? null : of(property);
             if (type != null) {
                 fields.put(identifier, type);
-                if (Identifiers.isPlainToo(name)) {
+                if (Identifiers.isSelectableUnescaped(name)) {
                     fields.put(name, type);
                 }
             }

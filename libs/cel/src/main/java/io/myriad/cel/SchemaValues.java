@@ -77,7 +77,7 @@ final class SchemaValues {
                 if (!identifier.isEmpty() && !absent) {
                     Object shown = of(field, meta ? null : property);
                     map.put(identifier, shown);
-                    if (Identifiers.isPlainToo(name)) {
+                    if (Identifiers.isSelectableUnescaped(name)) {
                         map.put(name, shown);
                     }
                 }
@@ -100,7 +100,7 @@ final class SchemaValues {
                 case "duration" -> Duration.ofNanos(DurationFormat.parse(text).orElseThrow());
                 default -> text;
             };
-        } catch (DateTimeException | IllegalArgumentException | NoSuchElementException malformed) {
+        } catch (DateTimeException | IllegalArgumentException | NoSuchElementException e) {
             // Schema validation reports the invalid format; a rule that uses the value fails with a type error.
             return text;
         }

@@ -49,9 +49,9 @@ public final class SelectableDevice {
         }
         try {
             return SemanticVersion.parse(value.path("version").asString());
-        } catch (CelEvaluationException failure) {
+        } catch (CelEvaluationException e) {
             throw new IllegalArgumentException(
-                    "attribute " + name + ": parse semantic version: " + failure.getMessage(), failure);
+                    "attribute " + name + ": parse semantic version: " + e.getMessage(), e);
         }
     }
 

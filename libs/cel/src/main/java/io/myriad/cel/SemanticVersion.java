@@ -64,7 +64,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
                 return new SemanticVersion(Long.parseUnsignedLong(parts.group(1)),
                         Long.parseUnsignedLong(parts.group(2)), Long.parseUnsignedLong(parts.group(3)),
                         pre == null ? List.of() : List.of(pre.split("\\.")));
-            } catch (NumberFormatException tooLarge) {
+            } catch (NumberFormatException e) {
                 // Reported below.
             }
         }

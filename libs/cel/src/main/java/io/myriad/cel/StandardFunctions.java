@@ -44,25 +44,25 @@ final class StandardFunctions {
                 CelFunctionBinding.from("matches_string", String.class, String.class, StandardFunctions::matches),
                 CelFunctionBinding.from("in_map", Object.class, Map.class, AssociativeList::has),
                 CelFunctionBinding.from("add_list", List.class, List.class, AssociativeList::sum),
-                CelFunctionBinding.from("double_to_string", Double.class, ValueTexts::of),
-                CelFunctionBinding.from("timestamp_to_string", Instant.class, ValueTexts::of),
-                CelFunctionBinding.from("duration_to_string", Duration.class, ValueTexts::of),
+                CelFunctionBinding.from("double_to_string", Double.class, ValueStrings::of),
+                CelFunctionBinding.from("timestamp_to_string", Instant.class, ValueStrings::of),
+                CelFunctionBinding.from("duration_to_string", Duration.class, ValueStrings::of),
                 CelFunctionBinding.from("string_to_duration", String.class, StandardFunctions::duration));
     }
 
     private static boolean matches(String text, String pattern) throws CelEvaluationException {
         try {
             return WorkTracker.CURRENT.get().matcher(pattern, text).find();
-        } catch (IllegalArgumentException malformed) {
-            throw FunctionTable.failure(String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw FunctionTable.failure(String.valueOf(e.getMessage()));
         }
     }
 
     private static Duration duration(String text) throws CelEvaluationException {
         try {
             return Duration.ofNanos(GoDuration.parse(text));
-        } catch (IllegalArgumentException malformed) {
-            throw FunctionTable.failure(String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw FunctionTable.failure(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -217,9 +217,9 @@ final class StringFormat {
         return switch (value) {
             case String text -> text;
             case CelByteString bytes -> bytes.toStringUtf8();
-            case Double number -> ValueTexts.of(number);
-            case Instant time -> ValueTexts.of(time);
-            case Duration duration -> ValueTexts.of(duration);
+            case Double number -> ValueStrings.of(number);
+            case Instant time -> ValueStrings.of(time);
+            case Duration duration -> ValueStrings.of(duration);
             case Boolean truth -> truth.toString();
             case Long number -> number.toString();
             case UnsignedLong number -> number.toString();
@@ -256,10 +256,10 @@ final class StringFormat {
             case String text -> quoted(text);
             case CelByteString bytes -> "b" + quoted(bytes.toStringUtf8());
             case Double number -> number.isNaN() || number.isInfinite()
-                    ? quoted(ValueTexts.of(number))
+                    ? quoted(ValueStrings.of(number))
                     : new BigDecimal(number).setScale(STANDARD_PRECISION, RoundingMode.HALF_EVEN).toPlainString();
-            case Instant time -> "timestamp(" + quoted(ValueTexts.of(time)) + ")";
-            case Duration duration -> "duration(" + quoted(ValueTexts.of(duration)) + ")";
+            case Instant time -> "timestamp(" + quoted(ValueStrings.of(time)) + ")";
+            case Duration duration -> "duration(" + quoted(ValueStrings.of(duration)) + ")";
             default -> text(value);
         };
     }

@@ -16,14 +16,14 @@ class PatchExpressionTest {
     private static final ExpressionScope SCOPE = ExpressionScope.ofWrite(false).withVariables();
 
     /** The access of somebody who may do nothing. */
-    private static final Access NOTHING = new Access() {
+    private static final CelAuthorizer NOTHING = new CelAuthorizer() {
         @Override
-        public Answer check(Question question) {
-            return new Answer(false, "", "");
+        public Decision check(Attributes question) {
+            return new Decision(false, "", "");
         }
 
         @Override
-        public Access ofServiceAccount(String namespace, String name) {
+        public CelAuthorizer ofServiceAccount(String namespace, String name) {
             return this;
         }
     };

@@ -239,7 +239,7 @@ public final class CertificateAuthority {
                 names.forEach(name -> known.add(name.get(1)));
             }
             return hosts.stream().allMatch(host -> known.contains(literal(host).orElse(host)));
-        } catch (CertificateParsingException unreadable) {
+        } catch (CertificateParsingException e) {
             return false;
         }
     }
@@ -253,7 +253,7 @@ public final class CertificateAuthority {
     private static Optional<String> literal(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host).getHostAddress());
-        } catch (IllegalArgumentException name) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -51,8 +51,8 @@ public final class CertificateRequest {
             if (parser.readObject() instanceof PKCS10CertificationRequest request) {
                 return new CertificateRequest(request);
             }
-        } catch (IOException | RuntimeException damaged) {
-            throw new GeneralSecurityException("malformed certificate request: " + damaged.getMessage(), damaged);
+        } catch (IOException | RuntimeException e) {
+            throw new GeneralSecurityException("malformed certificate request: " + e.getMessage(), e);
         }
         throw new GeneralSecurityException("PEM block type must be CERTIFICATE REQUEST");
     }
@@ -65,8 +65,8 @@ public final class CertificateRequest {
     public static CertificateRequest parse(byte[] der) throws GeneralSecurityException {
         try {
             return new CertificateRequest(new PKCS10CertificationRequest(der));
-        } catch (IOException | RuntimeException damaged) {
-            throw new GeneralSecurityException("malformed certificate request: " + damaged.getMessage(), damaged);
+        } catch (IOException | RuntimeException e) {
+            throw new GeneralSecurityException("malformed certificate request: " + e.getMessage(), e);
         }
     }
 
@@ -134,8 +134,8 @@ public final class CertificateRequest {
             if (request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(publicKey()))) {
                 return;
             }
-        } catch (OperatorCreationException | PKCSException | RuntimeException unsupported) {
-            throw new GeneralSecurityException("unable to verify certificate request signature", unsupported);
+        } catch (OperatorCreationException | PKCSException | RuntimeException e) {
+            throw new GeneralSecurityException("unable to verify certificate request signature", e);
         }
         throw new GeneralSecurityException("the signature of the certificate request is invalid");
     }

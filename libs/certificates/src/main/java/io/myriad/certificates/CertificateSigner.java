@@ -78,7 +78,7 @@ public final class CertificateSigner {
      */
     public X509Certificate sign(CertificateRequest request, Collection<String> usages, Instant start, Instant end)
             throws GeneralSecurityException {
-        KeyUses uses = KeyUses.named(usages);
+        KeyUsages uses = KeyUsages.named(usages);
         request.verify();
         X509Certificate issuer = authority.chain().getFirst();
         X500Name subject = subject(request);
@@ -103,8 +103,8 @@ public final class CertificateSigner {
             }
             return Pem.parseCertificate(builder.build(new JcaContentSignerBuilder(algorithm(issuer.getPublicKey()))
                     .build(authority.privateKey())).getEncoded());
-        } catch (IOException | OperatorCreationException failed) {
-            throw new GeneralSecurityException("failed to sign certificate: " + failed.getMessage(), failed);
+        } catch (IOException | OperatorCreationException e) {
+            throw new GeneralSecurityException("failed to sign certificate: " + e.getMessage(), e);
         }
     }
 

@@ -55,7 +55,7 @@ public final class KeyPairs {
             byte[] signed = signature.sign();
             signature.initVerify(published);
             return signature.verify(signed);
-        } catch (GeneralSecurityException otherCurve) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

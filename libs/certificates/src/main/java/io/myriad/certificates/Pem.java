@@ -111,7 +111,7 @@ public final class Pem {
         for (String algorithm : new String[]{"EC", "RSA", "Ed25519"}) {
             try {
                 return generator.generate(KeyFactory.getInstance(algorithm), encoded);
-            } catch (GeneralSecurityException anotherKind) {
+            } catch (GeneralSecurityException e) {
                 // Try the next algorithm.
             }
         }

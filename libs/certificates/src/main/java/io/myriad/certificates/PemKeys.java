@@ -52,8 +52,8 @@ public final class PemKeys {
         String text = TextFile.readAscii(file);
         try {
             return parsePrivateKey(text);
-        } catch (GeneralSecurityException unusable) {
-            throw new IOException(file + " " + unusable.getMessage(), unusable.getCause());
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " " + e.getMessage(), e.getCause());
         }
     }
 
@@ -76,8 +76,8 @@ public final class PemKeys {
                     return new JcaPEMKeyConverter().getPrivateKey(info);
                 }
             }
-        } catch (PEMException unsupported) {
-            throw new GeneralSecurityException("contains an unsupported key", unsupported);
+        } catch (PEMException e) {
+            throw new GeneralSecurityException("contains an unsupported key", e);
         }
         throw new GeneralSecurityException("contains no private key");
     }
@@ -131,8 +131,8 @@ public final class PemKeys {
         String text = TextFile.readAscii(file);
         try {
             return parseCertificates(text);
-        } catch (GeneralSecurityException unusable) {
-            throw new IOException(file + " " + unusable.getMessage(), unusable.getCause());
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " " + e.getMessage(), e.getCause());
         }
     }
 
@@ -149,8 +149,8 @@ public final class PemKeys {
                     certificates.add(Pem.parseCertificate(decoded(block)));
                 }
             }
-        } catch (CertificateException | IllegalArgumentException damaged) {
-            throw new GeneralSecurityException("contains an invalid certificate", damaged);
+        } catch (CertificateException | IllegalArgumentException e) {
+            throw new GeneralSecurityException("contains an invalid certificate", e);
         }
         if (certificates.isEmpty()) {
             throw new GeneralSecurityException("contains no certificate");
@@ -164,7 +164,7 @@ public final class PemKeys {
             if (block.group(1).endsWith("PRIVATE KEY")) {
                 try {
                     return block.group(1).equals("PRIVATE KEY") ? Pem.parsePrivateKey(decoded(block)) : null;
-                } catch (IllegalArgumentException damaged) {
+                } catch (IllegalArgumentException e) {
                     return null;
                 }
             }
@@ -182,7 +182,7 @@ public final class PemKeys {
                     return List.of();
                 }
                 keys.add(key);
-            } catch (IllegalArgumentException damaged) {
+            } catch (IllegalArgumentException e) {
                 return List.of();
             }
         }
@@ -197,8 +197,8 @@ public final class PemKeys {
         String text = TextFile.readAscii(file);
         try {
             return entries(text);
-        } catch (GeneralSecurityException damaged) {
-            throw new IOException(file + " " + damaged.getMessage(), damaged.getCause());
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " " + e.getMessage(), e.getCause());
         }
     }
 
@@ -208,8 +208,8 @@ public final class PemKeys {
             for (Object entry = parser.readObject(); entry != null; entry = parser.readObject()) {
                 entries.add(entry);
             }
-        } catch (IOException | RuntimeException damaged) {
-            throw new GeneralSecurityException("contains an invalid key", damaged);
+        } catch (IOException | RuntimeException e) {
+            throw new GeneralSecurityException("contains an invalid key", e);
         }
         return entries;
     }

@@ -51,7 +51,7 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
             while (true) {
                 try {
                     Thread.sleep(interval);
-                } catch (InterruptedException closed) {
+                } catch (InterruptedException e) {
                     return;
                 }
                 refresh();
@@ -109,8 +109,8 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
                 info.accept("Reloaded " + files);
             }
             problem = "";
-        } catch (IOException | RuntimeException | Error unusable) {
-            String why = String.valueOf(unusable.getMessage());
+        } catch (IOException | RuntimeException | Error e) {
+            String why = String.valueOf(e.getMessage());
             if (!why.equals(problem)) {
                 problem = why;
                 warning.accept("Cannot reload " + files + ", keeping the previous version: " + why);

@@ -18,8 +18,8 @@ public final class TrustedAuthorities {
         KeyStore store = KeyStore.getInstance("PKCS12");
         try {
             store.load(null, null);
-        } catch (IOException impossible) {
-            throw new GeneralSecurityException(impossible); // an in-memory key store does no I/O
+        } catch (IOException e) {
+            throw new GeneralSecurityException(e); // an in-memory key store does no I/O
         }
         int number = 0;
         for (Certificate authority : authorities) {

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public final class DurableFile {
 
-    private static final String MADE = ".new";
+    private static final String TEMPORARY_SUFFIX = ".new";
 
     private DurableFile() {}
 
@@ -27,8 +27,8 @@ public final class DurableFile {
     }
 
     /** Returns the temporary path under which a file or directory is written before it is renamed. */
-    public static Path madeAs(Path file) {
-        return file.resolveSibling(file.getFileName() + MADE);
+    public static Path temporaryPath(Path file) {
+        return file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
     }
 
     /** Atomically creates or replaces a file with the given content, and syncs it to disk. */
@@ -42,21 +42,21 @@ public final class DurableFile {
 
     /** Atomically creates or replaces a file with the writer's output, and syncs it to disk. */
     public static void replace(Path file, Writer writer) throws IOException {
-        Path made = madeAs(file);
+        Path made = temporaryPath(file);
         try (FileChannel channel = OwnerOnly.open(made, Set.of(StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE))) {
             writer.write(channel);
             channel.force(true);
         }
-        appear(file);
+        publish(file);
     }
 
     /**
      * Renames the temporary file or directory to its final name, replacing an existing file, and syncs the rename to
      * disk.
      */
-    public static void appear(Path file) throws IOException {
-        Files.move(madeAs(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    public static void publish(Path file) throws IOException {
+        Files.move(temporaryPath(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OwnerOnly {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OwnerOnly.class);
+    private static final Logger log = LoggerFactory.getLogger(OwnerOnly.class);
     private static final boolean POSIX = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
@@ -71,7 +71,7 @@ public final class OwnerOnly {
         try {
             Files.setPosixFilePermissions(path, wanted);
         } catch (IOException e) {
-            LOG.warn("Failed to restrict permissions of {}, other users may be able to read its data: run chmod {}",
+            log.warn("Failed to restrict permissions of {}, other users may be able to read its data: run chmod {}",
                     path,
                     wanted == DIRECTORY ? "700" : "600");
         }

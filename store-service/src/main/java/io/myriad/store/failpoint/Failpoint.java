@@ -68,7 +68,7 @@ public enum Failpoint {
     /**
      * Triggers the failpoint if it is enabled; returns whether its action is {@code return}, which skips the next step.
      */
-    public boolean leavesOut() {
+    public boolean hitAndSkip() {
         return Failpoints.ENABLED && Failpoints.PROCESS.reached(this);
     }
 }

@@ -30,13 +30,13 @@ public final class Failpoints {
 
     private final AtomicReferenceArray<@Nullable FailpointTerms> terms = new AtomicReferenceArray<>(
             Failpoint.values().length);
-    private final Consumer<Failpoint> death;
+    private final Consumer<Failpoint> terminator;
     /** Held while responding to a request, so that a client that triggers a panic gets its response first. */
     private final ReentrantLock answering = new ReentrantLock();
 
-    /** @param death terminates the process */
-    Failpoints(Consumer<Failpoint> death) {
-        this.death = death;
+    /** @param terminator terminates the process */
+    Failpoints(Consumer<Failpoint> terminator) {
+        this.terminator = terminator;
     }
 
     private static boolean isSet(Map<String, String> environment, String variable) {
@@ -121,7 +121,7 @@ public final class Failpoints {
             case FailpointTerms.Action.Panic panic -> {
                 answering.lock();
                 try {
-                    death.accept(failpoint);
+                    terminator.accept(failpoint);
                 } finally {
                     answering.unlock();
                 }

@@ -36,7 +36,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     /** Default number of queued bytes at which a stream stops being ready. A service method can override it. */
     static final int READY_BYTES = 32 << 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
+    private static final Logger log = LoggerFactory.getLogger(GrpcCall.class);
     private static final Status EXPIRED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
     private static final Throwable CANCELLED = new CancellationException("call cancelled");
 
@@ -57,7 +57,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
      * Whether a response was sent from outside the event loop. All later output is then submitted to the event loop
      * too, to keep its order.
      */
-    private boolean away;
+    private boolean offEventLoop;
     private int readyBytes = READY_BYTES;
     private Status outcome = Status.UNKNOWN;
 
@@ -71,7 +71,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     private int heldBytes;
     private boolean delivering;
     private boolean halfClosed;
-    private boolean halfCloseTold;
+    private boolean halfCloseDelivered;
     private boolean sending;
     private boolean over;
 
@@ -121,7 +121,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         halfClosed |= last;
         requests.add(data);
         deliver(this::deliverRequests);
-        requests.giveBack();
+        requests.retainUnread();
         return taken();
     }
 
@@ -150,11 +150,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
             tracer.inboundMessage(0);
             listener.onMessage(method.getMethodDescriptor().parseRequest(request));
         }
-        if (halfClosed && !halfCloseTold && !over && requested > 0 && requests.waitingBytes() > 0) {
+        if (halfClosed && !halfCloseDelivered && !over && requested > 0 && requests.waitingBytes() > 0) {
             throw new StatusException(Status.INTERNAL.withDescription("stream ended in the middle of a message"));
         }
-        if (halfClosed && !halfCloseTold && !over && requests.waitingBytes() == 0) {
-            halfCloseTold = true;
+        if (halfClosed && !halfCloseDelivered && !over && requests.waitingBytes() == 0) {
+            halfCloseDelivered = true;
             listener.onHalfClose();
         }
     }
@@ -176,7 +176,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         } catch (StatusException e) {
             abort(e.getStatus());
         } catch (RuntimeException e) {
-            LOG.error("{} failed", method.getMethodDescriptor().getFullMethodName(), e);
+            log.error("{} failed", method.getMethodDescriptor().getFullMethodName(), e);
             abort(Status.UNKNOWN.withDescription("internal error"));
         } finally {
             context.detach(previous);
@@ -201,7 +201,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
             context.cancel(CANCELLED);
             listener.onCancel();
         } catch (RuntimeException e) {
-            LOG.error("{} failed on cancellation", method.getMethodDescriptor().getFullMethodName(), e);
+            log.error("{} failed on cancellation", method.getMethodDescriptor().getFullMethodName(), e);
         } finally {
             context.detach(previous);
         }
@@ -236,7 +236,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         requested = (int) Math.min(Integer.MAX_VALUE, (long) requested + count);
         if (requests.waitingBytes() > 0 && !delivering) {
             deliver(this::deliverRequests);
-            requests.giveBack();
+            requests.retainUnread();
             connection.taken(stream, taken());
         }
     }
@@ -293,10 +293,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         if (cancelled) {
             return;
         }
-        if (!away && connection.inEventLoop()) {
+        if (!offEventLoop && connection.inEventLoop()) {
             output.run();
         } else {
-            away = true;
+            offEventLoop = true;
             connection.execute(output);
         }
     }

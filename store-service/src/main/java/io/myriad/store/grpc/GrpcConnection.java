@@ -51,14 +51,14 @@ import org.slf4j.LoggerFactory;
  */
 final class GrpcConnection extends Http2ConnectionHandler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
+    private static final Logger log = LoggerFactory.getLogger(GrpcConnection.class);
 
     private final GrpcServer server;
     private final EventLoop loop;
     private final Attributes attributes;
     private final Http2RemoteFlowController flow;
     private final FrameBuffer frames;
-    private final PingLimit pings;
+    private final KeepaliveEnforcer pings;
     private final Http2Connection.PropertyKey callKey;
     private final Runnable flush = this::flushNow;
     private boolean reading;
@@ -74,7 +74,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         // Netty's headers encoder is its own configuration object. It must be shared: the client tracks a single HPACK
         // table.
         this.frames = new FrameBuffer((Http2HeadersEncoder) encoder.configuration().headersConfiguration());
-        this.pings = new PingLimit(server.settings().pingMillis(), System::nanoTime);
+        this.pings = new KeepaliveEnforcer(server.settings().pingMillis(), System::nanoTime);
         this.callKey = connection().newKey();
         connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -159,7 +159,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("An answer came after the end of the server");
+            log.debug("An answer came after the end of the server");
         }
     }
 

@@ -39,7 +39,7 @@ final class HeaderFields {
     static final Http2Headers SUCCESS = ReadOnlyHttp2Headers.trailers(false, STATUS, AsciiString.cached("0"));
 
     /** Headers that are reserved by the protocol and are not call metadata. */
-    private static final Set<CharSequence> OF_THE_PROTOCOL = Set.of(HttpHeaderNames.CONTENT_TYPE, HttpHeaderNames.TE,
+    private static final Set<CharSequence> RESERVED = Set.of(HttpHeaderNames.CONTENT_TYPE, HttpHeaderNames.TE,
             HttpHeaderNames.USER_AGENT, HttpHeaderNames.HOST, HttpHeaderNames.CONTENT_LENGTH, TIMEOUT, ENCODING,
             ACCEPTED_ENCODING);
 
@@ -57,7 +57,7 @@ final class HeaderFields {
         Metadata metadata = new Metadata();
         for (Map.Entry<CharSequence, CharSequence> field : headers) {
             CharSequence name = field.getKey();
-            if (name.charAt(0) == ':' || OF_THE_PROTOCOL.contains(name)) {
+            if (name.charAt(0) == ':' || RESERVED.contains(name)) {
                 continue;
             }
             try {

@@ -39,7 +39,7 @@ final class RequestReader {
         }
     }
 
-    /** Adds received data without taking ownership of the buffer. The caller must call {@link #giveBack} afterwards. */
+    /** Adds received data without taking ownership of the buffer. The caller must call {@link #retainUnread} afterwards. */
     void add(ByteBuf data) {
         if (waiting == null) {
             waiting = data;
@@ -102,7 +102,7 @@ final class RequestReader {
     }
 
     /** Copies the unread part of the last added buffer, so that the caller can release it. */
-    void giveBack() {
+    void retainUnread() {
         ByteBuf rest = waiting;
         if (rest == null) {
             return;

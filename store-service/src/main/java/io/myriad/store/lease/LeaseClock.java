@@ -77,7 +77,7 @@ public final class LeaseClock {
      * Starts expiring leases because this member became the leader. Each lease gets its checkpointed remaining TTL, or
      * else its full TTL, because the old leader may have renewed it.
      */
-    public synchronized void lead(Iterable<LeaseTable.Lease> leases, long leadingTerm, long nowNanos) {
+    public synchronized void promote(Iterable<LeaseTable.Lease> leases, long leadingTerm, long nowNanos) {
         clear();
         leading = true;
         term = leadingTerm;
@@ -88,7 +88,7 @@ public final class LeaseClock {
     }
 
     /** Stops expiring leases because this member is no longer the leader. */
-    public synchronized void follow() {
+    public synchronized void demote() {
         clear();
         leading = false;
     }
@@ -117,9 +117,9 @@ public final class LeaseClock {
     /**
      * Renews a lease to its full TTL.
      *
-     * @param takenBack the lease's checkpoint that has been reset since the first attempt of this renewal; 0 for none
+     * @param resetCheckpoint the lease's checkpoint that has been reset since the first attempt of this renewal; 0 for none
      */
-    public synchronized Renewal renew(long id, long takenBack, long nowNanos) {
+    public synchronized Renewal renew(long id, long resetCheckpoint, long nowNanos) {
         if (!leading) {
             return Renewal.NotLeading.INSTANCE;
         }
@@ -130,7 +130,7 @@ public final class LeaseClock {
         // Extend the deadline before the checkpoint is reset, so that a checkpoint taken in between includes the
         // renewal.
         timer.deadlineNanos = nowNanos + timer.ttlNanos;
-        if (timer.checkpoint == takenBack) {
+        if (timer.checkpoint == resetCheckpoint) {
             timer.checkpoint = NO_CHECKPOINT;
         }
         awaitCheckpoint(timer, timer.ttlNanos, nowNanos);

@@ -348,7 +348,7 @@ final class KeyTree {
                 remove(child, key);
                 inner.live += child.live - before;
                 if (child.width < MIN_WIDTH) {
-                    mergeThin(inner, index);
+                    mergeUnderfull(inner, index);
                 }
                 return;
             }
@@ -439,7 +439,7 @@ final class KeyTree {
         }
 
         /** Joins a thin child with a neighbour when both fit in one node; an empty one is dropped. */
-        private void mergeThin(Inner parent, int index) {
+        private void mergeUnderfull(Inner parent, int index) {
             if (parent.children[index].width == 0) {
                 removeChild(parent, index);
                 return;

@@ -3,6 +3,7 @@ package io.myriad.store.mvcc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public final class KeyVersion {
         return (byte[]) BYTES.getAcquire(this);
     }
 
-    private static boolean isWhole(byte[] bytes) {
+    private static boolean isResident(byte[] bytes) {
         return bytes[0] == KEY_TAG;
     }
 
@@ -110,13 +111,13 @@ public final class KeyVersion {
      */
     public byte[] keyValue() {
         byte[] now = bytes();
-        return isWhole(now) ? now : cache().read(this);
+        return isResident(now) ? now : cache().read(this);
     }
 
     /** Returns the length of {@link #keyValue} without loading an evicted value. */
     public int size() {
         byte[] now = bytes();
-        return isWhole(now) ? now.length : sizeOf(now);
+        return isResident(now) ? now.length : sizeOf(now);
     }
 
     /**
@@ -136,12 +137,12 @@ public final class KeyVersion {
      */
     public static byte[] @Nullable [] keyValuesBefore(KeyVersion[] events, int from, int to) {
         KeyVersion[] versions = new KeyVersion[to - from];
-        int[] places = new int[to - from];
+        int[] indexes = new int[to - from];
         int count = 0;
         for (int i = from; i < to; i++) {
             KeyVersion before = events[i].previous;
             if (before != null && !before.isTombstone()) {
-                places[count] = i - from;
+                indexes[count] = i - from;
                 versions[count++] = before;
             }
         }
@@ -153,7 +154,7 @@ public final class KeyVersion {
         byte[] @Nullable [] keyValues = new byte[to - from][];
         for (int i = 0; i < count; i++) {
             try {
-                keyValues[places[i]] = versions[i].keyValue();
+                keyValues[indexes[i]] = versions[i].keyValue();
             } catch (CompactedException e) {
                 // A compacted previous key-value is reported as null.
             }
@@ -186,17 +187,19 @@ public final class KeyVersion {
 
     /** Returns the value, reading it from storage if it is evicted, like {@link #keyValue}. */
     public Slice value() {
-        byte[] whole = keyValue();
-        WireReader reader = new WireReader(whole);
+        byte[] full = keyValue();
+        WireReader reader = new WireReader(full);
         while (reader.next()) {
             if (reader.fieldNumber() == 5) {
-                return new Slice(whole, reader.offset(), reader.length());
+                return new Slice(full, reader.offset(), reader.length());
             }
         }
         return Slice.EMPTY;
     }
 
-    boolean isWhole() { return isWhole(bytes()); }
+    boolean isResident() {
+        return isResident(bytes());
+    }
 
     boolean isMarked() { return (order & MARKED) != 0; }
 
@@ -224,15 +227,15 @@ public final class KeyVersion {
     }
 
     /** Returns the bytes of memory saved by evicting a value of the given length. */
-    static int saving(int valueLength) {
+    static int savedBytes(int valueLength) {
         return valueLength < MIN_EVICTED_BYTES
                 ? 0
                 : Wire.bytesFieldSize(valueLength) - Wire.varintFieldSize(valueLength);
     }
 
     /** Returns the bytes of memory saved by evicting this version's value, whether or not it is evicted now. */
-    int saving() {
-        return isTombstone() ? 0 : saving(valueLength(bytes()));
+    int savedBytes() {
+        return isTombstone() ? 0 : savedBytes(valueLength(bytes()));
     }
 
     private static int valueLength(byte[] bytes) {
@@ -250,13 +253,13 @@ public final class KeyVersion {
 
     /** Evicts the value if it is in memory and large enough; returns the bytes saved. */
     int evict(ValueCache from) {
-        byte[] whole = bytes();
-        byte[] rest = isTombstone() || !isWhole(whole) ? whole : reference(whole);
-        if (rest == whole) {
+        byte[] full = bytes();
+        byte[] rest = isTombstone() || !isResident(full) ? full : reference(full);
+        if (rest == full) {
             return 0;
         }
         cache = from;
-        return BYTES.compareAndSet(this, whole, rest) ? whole.length - rest.length : 0;
+        return BYTES.compareAndSet(this, full, rest) ? full.length - rest.length : 0;
     }
 
     /**
@@ -274,9 +277,9 @@ public final class KeyVersion {
      */
     static byte @Nullable [] reference(byte[] keyValue, int length) {
         WireReader reader = new WireReader(keyValue, 0, length);
-        while (reader.next() && isWhole(keyValue)) {
-            if (reader.fieldNumber() == 5 && saving(reader.length()) > 0) {
-                byte[] rest = Arrays.copyOf(keyValue, length - saving(reader.length()));
+        while (reader.next() && isResident(keyValue)) {
+            if (reader.fieldNumber() == 5 && savedBytes(reader.length()) > 0) {
+                byte[] rest = Arrays.copyOf(keyValue, length - savedBytes(reader.length()));
                 rest[0] = EVICTED_KEY_TAG;
                 int behindValue = length - reader.end();
                 System.arraycopy(keyValue, reader.end(), rest, reader.fieldOffset(), behindValue);
@@ -289,12 +292,12 @@ public final class KeyVersion {
 
     /** Returns the length of the full key-value, given its evicted form. */
     public static int sizeOf(byte[] reference) {
-        return reference.length + saving(valueLength(reference));
+        return reference.length + savedBytes(valueLength(reference));
     }
 
     /** Creates a version from an evicted form read from disk. It is not linked to its predecessor yet. */
     static KeyVersion referred(byte[] reference, long modRevision, int subRevision, ValueCache cache) {
-        if (reference.length < 3 || reference[0] != EVICTED_KEY_TAG || saving(valueLength(reference)) == 0) {
+        if (reference.length < 3 || reference[0] != EVICTED_KEY_TAG || savedBytes(valueLength(reference)) == 0) {
             throw new IllegalStateException("invalid value reference in snapshot: key expected first");
         }
         KeyVersion version = new KeyVersion(reference, modRevision, subRevision, false, null);
@@ -306,9 +309,9 @@ public final class KeyVersion {
      * Caches an evicted value again, unless it is already in memory or the version was compacted; returns the bytes of
      * memory added.
      */
-    int admit(byte[] whole) {
+    int admit(byte[] full) {
         byte[] rest = bytes();
-        return rest[0] == EVICTED_KEY_TAG && BYTES.compareAndSet(this, rest, whole) ? whole.length - rest.length : 0;
+        return rest[0] == EVICTED_KEY_TAG && BYTES.compareAndSet(this, rest, full) ? full.length - rest.length : 0;
     }
 
     /**
@@ -325,12 +328,12 @@ public final class KeyVersion {
             last = rest.clone();
             last[0] = REMOVED_KEY_TAG;
         } while (!BYTES.compareAndSet(this, rest, last));
-        return saving(valueLength(rest));
+        return savedBytes(valueLength(rest));
     }
 
     /** Returns a copy of this version with the given full key-value. */
-    KeyVersion with(byte[] whole) {
-        return new KeyVersion(whole, modRevision, subRevision(), isTombstone(), previous);
+    KeyVersion with(byte[] full) {
+        return new KeyVersion(full, modRevision, subRevision(), isTombstone(), previous);
     }
 
     /** The revision that wrote this version. */
@@ -470,7 +473,7 @@ public final class KeyVersion {
 
     @Override
     public String toString() {
-        return new String(key(), java.nio.charset.StandardCharsets.UTF_8) + "@" + modRevision + "." + subRevision()
+        return new String(key(), StandardCharsets.UTF_8) + "@" + modRevision + "." + subRevision()
                 + (isTombstone() ? "†" : "");
     }
 

@@ -53,7 +53,7 @@ public final class MvccStore implements RevisionStore {
 
     /** Creates a store that keeps all values in memory. */
     public MvccStore() {
-        this(KeyTree.EMPTY, new EventLog(), ValueCache.EVERYTHING);
+        this(KeyTree.EMPTY, new EventLog(), ValueCache.UNBOUNDED_CACHE);
     }
 
     private MvccStore(KeyTree initial, EventLog events, ValueCache values) {
@@ -91,8 +91,8 @@ public final class MvccStore implements RevisionStore {
      * Allows values that are stored elsewhere to be evicted ({@link SnapshotSource#evict}). To be called before the
      * first write.
      */
-    public void keepValuesIn(ValueSource source, ValueBudget budget, ValueCacheStats figures) {
-        values = new ValueCache(source, budget, figures);
+    public void keepValuesIn(ValueSource source, ValueBudget budget, ValueCacheStats stats) {
+        values = new ValueCache(source, budget, stats);
     }
 
     ValueCache values() {
@@ -206,7 +206,7 @@ public final class MvccStore implements RevisionStore {
     }
 
     private void gone(KeyVersion version) {
-        sum.remove(version.size(), version.saving());
+        sum.remove(version.size(), version.savedBytes());
         values.removed(version);
         removals.accept(version.modRevision(), version.subRevision());
     }
@@ -266,7 +266,7 @@ public final class MvccStore implements RevisionStore {
 
         /** Creates a loader for a store that keeps all values in memory. */
         public Loader(long revision, long compactedRevision) {
-            this(revision, compactedRevision, ValueCache.EVERYTHING, 0);
+            this(revision, compactedRevision, ValueCache.UNBOUNDED_CACHE, 0);
         }
 
         /**
@@ -279,9 +279,9 @@ public final class MvccStore implements RevisionStore {
          *         values are loaded in evicted form
          */
         public Loader(long revision, long compactedRevision, ValueSource source, ValueBudget budget,
-                ValueCacheStats figures, long storedBytes) {
-            this(revision, compactedRevision, new ValueCache(source, budget, figures),
-                    storedBytes - budget.besideIndex(0));
+                ValueCacheStats stats, long storedBytes) {
+            this(revision, compactedRevision, new ValueCache(source, budget, stats),
+                    storedBytes - budget.valueBytesBesideIndex(0));
         }
 
         private Loader(long revision, long compactedRevision, ValueCache values, long bytesToLeaveOut) {
@@ -327,9 +327,9 @@ public final class MvccStore implements RevisionStore {
         }
 
         private void link(KeyVersion version) {
-            footprint.add(version.size(), version.saving());
-            if (!version.isWhole()) {
-                values.cameWithout(version);
+            footprint.add(version.size(), version.savedBytes());
+            if (!version.isResident()) {
+                values.loadedEvicted(version);
             }
             chains.add(version);
             if (version.modRevision() >= compactedRevision) {
@@ -408,7 +408,7 @@ public final class MvccStore implements RevisionStore {
                 number = fields.version() + 1;
             }
             write(key, KeyVersion.value(key, create, revision + 1, changes, number, value, lease, before),
-                    KeyVersion.saving(value.length()));
+                    KeyVersion.savedBytes(value.length()));
             return exists ? before : null;
         }
 

@@ -24,7 +24,7 @@ public record RangeResult(RevisionStatus status, long revision, KeyVersion[] ver
     public Iterable<KeyVersion> whole() {
         KeyVersion[] sorted = Arrays.copyOf(versions, size);
         Arrays.sort(sorted, KeyVersion::compareRevisions);
-        return new WholeVersions(Arrays.asList(sorted));
+        return new LoadingVersions(Arrays.asList(sorted));
     }
 
     static RangeResult unavailable(RevisionStatus status, long revision) {

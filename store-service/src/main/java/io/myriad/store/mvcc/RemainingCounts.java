@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemainingCounts {
     static final long UNKNOWN = -1;
-    private static final int PLACES = 64;
+    private static final int SLOTS = 64;
     /** Ranges with longer keys are not cached; a key can be as large as a request. */
     private static final int MAX_KEY_BYTES = 4_096;
 
-    private record Rest(byte[] from, byte[] to, long revision, long count) {}
+    private record Entry(byte[] from, byte[] to, long revision, long count) {}
 
-    private final @Nullable Rest[] rests = new Rest[PLACES];
+    private final @Nullable Entry[] entries = new Entry[SLOTS];
 
     /** Returns the cached key count for a query that continues a paginated range, or {@link #UNKNOWN}. */
     long of(RangeQuery query) {
-        Rest rest = rests[place(query)];
-        return rest != null && rest.revision == query.revision() && Arrays.equals(rest.from, query.keys().from())
-                && Arrays.equals(rest.to, query.keys().to()) ? rest.count : UNKNOWN;
+        Entry entry = entries[slot(query)];
+        return entry != null && entry.revision == query.revision() && Arrays.equals(entry.from, query.keys().from())
+                && Arrays.equals(entry.to, query.keys().to()) ? entry.count : UNKNOWN;
     }
 
     /** Caches the number of remaining keys if the result is a page with more to follow. */
@@ -37,13 +37,13 @@ final class RemainingCounts {
         }
         byte[] last = page.versions()[page.size() - 1].key();
         if (last.length + to.length <= MAX_KEY_BYTES) {
-            rests[place(query)] = new Rest(Arrays.copyOf(last, last.length + 1), to, query.revision(),
+            entries[slot(query)] = new Entry(Arrays.copyOf(last, last.length + 1), to, query.revision(),
                     page.count() - page.size());
         }
     }
 
     /** Returns the cache slot of a query, which is the same for all pages of one range. */
-    private static int place(RangeQuery query) {
-        return Math.floorMod(31 * Arrays.hashCode(query.keys().to()) + Long.hashCode(query.revision()), PLACES);
+    private static int slot(RangeQuery query) {
+        return Math.floorMod(31 * Arrays.hashCode(query.keys().to()) + Long.hashCode(query.revision()), SLOTS);
     }
 }

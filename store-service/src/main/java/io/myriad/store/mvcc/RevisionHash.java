@@ -85,7 +85,7 @@ public record RevisionHash(RevisionStatus status, int hash, long compactedRevisi
         CRC32C crc = new CRC32C();
         crc.update(BUCKET);
         ByteBuffer revision = ByteBuffer.allocate(18);
-        for (KeyVersion version : new WholeVersions(versions)) {
+        for (KeyVersion version : new LoadingVersions(versions)) {
             revision.clear().putLong(version.modRevision()).put((byte) '_').putLong(version.subRevision());
             if (version.isTombstone()) {
                 revision.put((byte) 't');

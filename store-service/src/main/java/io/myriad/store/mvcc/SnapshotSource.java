@@ -54,12 +54,12 @@ public final class SnapshotSource implements AutoCloseable {
     public void forEach(Sink sink) throws IOException {
         List<KeyVersion> versions = new ArrayList<>();
         view.forEachVersion(versions::add);
-        handOver(versions, sink);
+        emit(versions, sink);
     }
 
-    private static void handOver(List<KeyVersion> versions, Sink sink) throws IOException {
+    private static void emit(List<KeyVersion> versions, Sink sink) throws IOException {
         versions.sort(KeyVersion::compareRevisions);
-        for (KeyVersion version : new WholeVersions(versions)) {
+        for (KeyVersion version : new LoadingVersions(versions)) {
             sink.accept(version);
         }
     }
@@ -80,7 +80,7 @@ public final class SnapshotSource implements AutoCloseable {
                 versions.add(version);
             }
         });
-        handOver(versions, sink);
+        emit(versions, sink);
     }
 
     /**

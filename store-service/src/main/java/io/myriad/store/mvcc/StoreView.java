@@ -1,5 +1,6 @@
 package io.myriad.store.mvcc;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -132,7 +133,7 @@ public final class StoreView implements ReadView {
             int length = 0;
             for (KeyVersion version = newest; version != null; version = version.previous()) {
                 if (length == reused[0].length) {
-                    reused[0] = java.util.Arrays.copyOf(reused[0], length * 2);
+                    reused[0] = Arrays.copyOf(reused[0], length * 2);
                 }
                 reused[0][length++] = version;
             }

@@ -23,7 +23,7 @@ public record ValueBudget(long valueBytes, long storeBytes) {
     }
 
     /** Returns the memory available for values when the index has the given size. */
-    long besideIndex(long indexBytes) {
+    long valueBytesBesideIndex(long indexBytes) {
         return Math.min(valueBytes, Math.max(0, storeBytes - indexBytes));
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueCache {
 
     /** A cache that never evicts. */
-    static final ValueCache EVERYTHING = new ValueCache((revisions, places) -> new byte[revisions.length][],
+    static final ValueCache UNBOUNDED_CACHE = new ValueCache((revisions, subRevisions) -> new byte[revisions.length][],
             ValueBudget.UNLIMITED, new ValueCacheStats());
 
     /** Maximum number of full sweeps of the clock hand. The first may only clear reference bits. */
@@ -37,22 +37,22 @@ final class ValueCache {
      * Eviction frees this fraction (1/n) of the budget in addition to the excess, so that frequently read values can be
      * cached again.
      */
-    private static final int ROOM_DIVISOR = 16;
+    private static final int HEADROOM_DIVISOR = 16;
 
     private final ValueSource source;
     private final ValueBudget budget;
-    private final ValueCacheStats figures;
+    private final ValueCacheStats stats;
     private final AtomicLong savedBytes = new AtomicLong();
     /** Bytes of evicted values that may be cached again before the next eviction. */
-    private final AtomicLong roomBytes = new AtomicLong();
+    private final AtomicLong headroomBytes = new AtomicLong();
     private byte[] hand = new byte[0];
     /** The end position of the event history at the last eviction. */
     private long seenEvents;
 
-    ValueCache(ValueSource source, ValueBudget budget, ValueCacheStats figures) {
+    ValueCache(ValueSource source, ValueBudget budget, ValueCacheStats stats) {
         this.source = source;
         this.budget = budget;
-        this.figures = figures;
+        this.stats = stats;
     }
 
     /** Size of the evicted values. */
@@ -66,8 +66,8 @@ final class ValueCache {
     }
 
     /** Updates the accounting for a version that was loaded in evicted form. */
-    void cameWithout(KeyVersion version) {
-        savedBytes.addAndGet(version.saving());
+    void loadedEvicted(KeyVersion version) {
+        savedBytes.addAndGet(version.savedBytes());
     }
 
     /** Reads one full key-value from storage. Throws {@link CompactedException} if it was compacted. */
@@ -79,19 +79,19 @@ final class ValueCache {
      * Replaces the versions whose values are evicted by copies that include them. Throws {@link CompactedException} if
      * a value was compacted, and {@link UncheckedIOException} if the read fails.
      *
-     * @param wanted whether the read counts as a cache access; false for scans, which must not affect the cache
+     * @param accessed whether the read counts as a cache access; false for scans, which must not affect the cache
      */
-    static void load(KeyVersion[] versions, int count, boolean wanted) {
+    static void load(KeyVersion[] versions, int count, boolean accessed) {
         int absent = 0;
         for (int i = 0; i < count; i++) {
-            if (!versions[i].isWhole()) {
+            if (!versions[i].isResident()) {
                 absent++;
-            } else if (wanted) {
+            } else if (accessed) {
                 versions[i].mark();
             }
         }
         if (absent > 0) {
-            loadAbsent(versions, count, absent, wanted);
+            loadAbsent(versions, count, absent, accessed);
         }
     }
 
@@ -99,7 +99,7 @@ final class ValueCache {
     static long absentBytes(KeyVersion[] versions, int count) {
         long bytes = 0;
         for (int i = 0; i < count; i++) {
-            bytes += versions[i].isWhole() ? 0 : versions[i].size();
+            bytes += versions[i].isResident() ? 0 : versions[i].size();
         }
         return bytes;
     }
@@ -113,12 +113,12 @@ final class ValueCache {
         }
     }
 
-    private static void loadAbsent(KeyVersion[] versions, int count, int expected, boolean wanted) {
+    private static void loadAbsent(KeyVersion[] versions, int count, int expected, boolean accessed) {
         Integer[] order = new Integer[expected];
         int found = 0;
         // Values may be evicted or cached concurrently. Any that this loop misses are read on demand later.
         for (int i = 0; i < count && found < expected; i++) {
-            if (!versions[i].isWhole()) {
+            if (!versions[i].isResident()) {
                 order[found++] = i;
             }
         }
@@ -129,50 +129,50 @@ final class ValueCache {
         }
         if (found > 0) {
             ValueCache cache = absent[0].cache();
-            byte[][] whole = cache.readSorted(absent);
+            byte[][] full = cache.readSorted(absent);
             for (int i = 0; i < found; i++) {
-                if (wanted) {
-                    cache.admit(absent[i], whole[i]);
+                if (accessed) {
+                    cache.admit(absent[i], full[i]);
                 }
-                versions[order[i]] = absent[i].with(whole[i]);
+                versions[order[i]] = absent[i].with(full[i]);
             }
         }
     }
 
-    private void admit(KeyVersion version, byte[] whole) {
+    private void admit(KeyVersion version, byte[] full) {
         boolean again = version.isMarked();
         version.mark();
-        if (again && roomBytes.get() >= whole.length) {
-            int bytes = version.admit(whole);
+        if (again && headroomBytes.get() >= full.length) {
+            int bytes = version.admit(full);
             if (bytes > 0) {
-                roomBytes.addAndGet(-bytes);
+                headroomBytes.addAndGet(-bytes);
                 savedBytes.addAndGet(-bytes);
-                figures.admitted();
+                stats.admitted();
             }
         }
     }
 
     private byte[][] readSorted(KeyVersion[] versions) {
         long[] revisions = new long[versions.length];
-        int[] places = new int[versions.length];
+        int[] subRevisions = new int[versions.length];
         for (int i = 0; i < versions.length; i++) {
             revisions[i] = versions[i].modRevision();
-            places[i] = versions[i].subRevision();
+            subRevisions[i] = versions[i].subRevision();
         }
-        byte[][] whole;
+        byte[][] full;
         try {
-            whole = source.read(revisions, places);
+            full = source.read(revisions, subRevisions);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        figures.read(versions.length);
-        for (int i = 0; i < whole.length; i++) {
-            byte @Nullable [] one = whole[i];
+        stats.read(versions.length);
+        for (int i = 0; i < full.length; i++) {
+            byte @Nullable [] one = full[i];
             if (one == null) {
                 throw new CompactedException(versions[i] + " was compacted before it was read");
             }
         }
-        return whole;
+        return full;
     }
 
     /**
@@ -182,20 +182,20 @@ final class ValueCache {
      * @param footprint the size of the view
      */
     void evict(StoreView view, Footprint footprint) {
-        long allowed = budget.besideIndex(footprint.indexBytes());
+        long allowed = budget.valueBytesBesideIndex(footprint.indexBytes());
         long excess = footprint.valueBytes() - savedBytes.get() - allowed;
         if (excess > allowed) {
-            excess -= releaseNew(view.events(), excess + allowed / ROOM_DIVISOR);
+            excess -= evictNew(view.events(), excess + allowed / HEADROOM_DIVISOR);
         }
         seenEvents = view.events().end();
         if (excess > 0) {
-            turn(view, excess + allowed / ROOM_DIVISOR);
+            sweep(view, excess + allowed / HEADROOM_DIVISOR);
         }
-        roomBytes.set(Math.max(0, allowed - (footprint.valueBytes() - savedBytes.get())));
+        headroomBytes.set(Math.max(0, allowed - (footprint.valueBytes() - savedBytes.get())));
     }
 
     /** Evicts unread values written since the last eviction, oldest first; returns the bytes freed. */
-    private long releaseNew(EventLog.View events, long bytes) {
+    private long evictNew(EventLog.View events, long bytes) {
         long freed = 0;
         for (long position = Math.max(seenEvents, events.begin()); position < events.end()
                 && freed < bytes; position++) {
@@ -205,7 +205,7 @@ final class ValueCache {
         return freed;
     }
 
-    private void turn(StoreView view, long bytes) {
+    private void sweep(StoreView view, long bytes) {
         long[] left = {bytes};
         for (int round = 0; left[0] > 0 && round <= ROUNDS; round++) {
             KeyRange ahead = new KeyRange(hand, new byte[0]);
@@ -227,7 +227,7 @@ final class ValueCache {
         int bytes = version.evict(this);
         if (bytes > 0) {
             savedBytes.addAndGet(bytes);
-            figures.evicted();
+            stats.evicted();
         }
         return bytes;
     }

@@ -3,6 +3,7 @@ package io.myriad.store.mvcc;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ import io.myriad.store.failpoint.Failpoint;
 public final class WatchAgent implements AutoCloseable {
 
     /** Maximum number of events scanned for one unsynced watcher before the next one gets its turn. */
-    static final int SLICE_EVENTS = 10_000;
+    static final int BATCH_EVENTS = 10_000;
 
     /**
      * A response is sent once its key-values reach this size. It can be larger, because a revision is never split here.
@@ -43,7 +44,7 @@ public final class WatchAgent implements AutoCloseable {
     static final int RESPONSE_BYTES = 1 << 20;
 
     private static final long LONGEST_PARK_NANOS = 1_000_000_000L;
-    private static final Logger LOG = LoggerFactory.getLogger(WatchAgent.class);
+    private static final Logger log = LoggerFactory.getLogger(WatchAgent.class);
 
     private final Supplier<StoreView> views;
     private final LongSupplier nanoTime;
@@ -51,7 +52,7 @@ public final class WatchAgent implements AutoCloseable {
     private final Random random;
     private final WatcherIndex index;
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final ArrayDeque<Watcher> behind = new ArrayDeque<>();
+    private final ArrayDeque<Watcher> unsynced = new ArrayDeque<>();
     private final PriorityQueue<Stream> byProgress = new PriorityQueue<>(
             Comparator.comparingLong(stream -> stream.nextProgressNanos));
     private final List<Watcher> touched = new ArrayList<>();
@@ -138,7 +139,7 @@ public final class WatchAgent implements AutoCloseable {
                     park();
                 }
             } catch (RuntimeException | Error e) {
-                LOG.error("Watch task failed", e);
+                log.error("Watch task failed", e);
             }
         }
     }
@@ -216,7 +217,7 @@ public final class WatchAgent implements AutoCloseable {
                     watcher.nextRevision = Math.max(watcher.nextRevision, dispatched + 1);
                     index.remove(watcher);
                     watcher.synced = false;
-                    behind.add(watcher);
+                    unsynced.add(watcher);
                 }
             }
         }
@@ -237,7 +238,7 @@ public final class WatchAgent implements AutoCloseable {
                     watcher.nextRevision = dispatched + 1;
                 }
             } else {
-                fallBehind(watcher);
+                markUnsynced(watcher);
             }
         }
         touched.clear();
@@ -252,7 +253,7 @@ public final class WatchAgent implements AutoCloseable {
         } catch (CompactedException e) {
             watcher.stream.dropCompacted(watcher);
         } catch (UncheckedIOException e) {
-            LOG.error("Failed to read events of a watcher, cancelling it: {}", e.toString());
+            log.error("Failed to read events of a watcher, cancelling it: {}", e.toString());
             watcher.stream.forget(watcher);
             watcher.stream.sink.cancelled(watcher.id(), dispatched);
         }
@@ -262,33 +263,33 @@ public final class WatchAgent implements AutoCloseable {
     /**
      * Marks a watcher as unsynced. Its cursor stays before the unsent events, which are read from the history later.
      */
-    private void fallBehind(Watcher watcher) {
+    private void markUnsynced(Watcher watcher) {
         watcher.nextRevision = Math.max(watcher.nextRevision, watcher.firstCollected(dispatched + 1));
         watcher.drop();
         index.remove(watcher);
         watcher.synced = false;
-        behind.add(watcher);
-        slowWatchers = behind.size();
+        unsynced.add(watcher);
+        slowWatchers = unsynced.size();
     }
 
     /** Sends a batch of history to each unsynced watcher whose client is ready. */
     private boolean catchUp() {
         boolean more = false;
-        for (int left = behind.size(); left > 0; left--) {
-            Watcher watcher = behind.poll();
+        for (int left = unsynced.size(); left > 0; left--) {
+            Watcher watcher = unsynced.poll();
             if (watcher == null || watcher.gone) {
                 continue;
             }
             Failpoint.BEFORE_SYNC_WATCHERS.hit();
             if (!watcher.stream.sink.isReady()) {
-                behind.add(watcher);
+                unsynced.add(watcher);
                 continue;
             }
             if (watcher.nextRevision < view.compactedRevision()) {
                 watcher.stream.dropCompacted(watcher);
                 continue;
             }
-            boolean caughtUp = slice(watcher);
+            boolean caughtUp = sendBatch(watcher);
             if (watcher.gone) {
                 continue;
             }
@@ -297,16 +298,16 @@ public final class WatchAgent implements AutoCloseable {
                 index.add(watcher);
                 watcher.stream.answerDeferredProgress();
             } else {
-                behind.add(watcher);
+                unsynced.add(watcher);
                 more = true;
             }
         }
-        slowWatchers = behind.size();
+        slowWatchers = unsynced.size();
         return more;
     }
 
     /** Sends one batch of history; returns true if the watcher has caught up with the dispatched revision. */
-    private boolean slice(Watcher watcher) {
+    private boolean sendBatch(Watcher watcher) {
         EventLog.View events = view.events();
         long position = events.positionOf(watcher.nextRevision);
         int examined = 0;
@@ -317,9 +318,9 @@ public final class WatchAgent implements AutoCloseable {
             if (event.modRevision() > dispatched) {
                 break;
             }
-            if (event.modRevision() != revision && (examined >= SLICE_EVENTS || bytes >= RESPONSE_BYTES)) {
+            if (event.modRevision() != revision && (examined >= BATCH_EVENTS || bytes >= RESPONSE_BYTES)) {
                 watcher.nextRevision = event.modRevision();
-                flushSlice(watcher);
+                flushBatch(watcher);
                 return false;
             }
             revision = event.modRevision();
@@ -331,11 +332,11 @@ public final class WatchAgent implements AutoCloseable {
             position++;
         }
         watcher.nextRevision = Math.max(watcher.nextRevision, dispatched + 1);
-        flushSlice(watcher);
+        flushBatch(watcher);
         return true;
     }
 
-    private void flushSlice(Watcher watcher) {
+    private void flushBatch(Watcher watcher) {
         if (watcher.hasCollected()) {
             send(watcher, dispatched);
         }
@@ -405,7 +406,7 @@ public final class WatchAgent implements AutoCloseable {
                 sink.refused("etcdserver: mvcc: required revision has been compacted", dispatched);
                 return;
             }
-            if (to != null && to.length > 0 && java.util.Arrays.compareUnsigned(spec.keys().from(), to) >= 0) {
+            if (to != null && to.length > 0 && Arrays.compareUnsigned(spec.keys().from(), to) >= 0) {
                 sink.refused("mvcc: watcher range is empty", dispatched);
                 return;
             }
@@ -430,8 +431,8 @@ public final class WatchAgent implements AutoCloseable {
                 index.add(watcher);
             } else {
                 watcher.nextRevision = spec.startRevision();
-                behind.add(watcher);
-                slowWatchers = behind.size();
+                unsynced.add(watcher);
+                slowWatchers = unsynced.size();
             }
         }
 
@@ -479,8 +480,8 @@ public final class WatchAgent implements AutoCloseable {
             watchers--;
             if (watcher.synced) {
                 index.remove(watcher);
-            } else if (behind.remove(watcher)) {
-                slowWatchers = behind.size();
+            } else if (unsynced.remove(watcher)) {
+                slowWatchers = unsynced.size();
             }
         }
 

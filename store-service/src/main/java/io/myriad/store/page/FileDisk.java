@@ -21,21 +21,21 @@ final class FileDisk implements PageDisk {
      * Maximum number of bytes written between two fsyncs. An fsync of the Raft log on the same disk waits for all
      * unsynced data.
      */
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int SYNC_BYTES = 256 << 10;
     /**
      * Maximum number of bytes between two fsyncs when writes are not throttled. Fewer fsyncs give a higher throughput.
      */
-    private static final int HURRIED_PIECE_BYTES = 4 << 20;
+    private static final int UNTHROTTLED_SYNC_BYTES = 4 << 20;
     /**
      * After each fsync the writer pauses for as long as the fsync took, to leave disk bandwidth to the Raft log, but at
      * most this long.
      */
-    private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path path;
     private final FileChannel channel;
     private int unforced;
-    private boolean hurried;
+    private boolean unthrottled;
     private volatile long restedNanos;
 
     private FileDisk(Path path, FileChannel channel) {
@@ -83,14 +83,14 @@ final class FileDisk implements PageDisk {
     public void write(ByteBuffer source, long offset) throws IOException {
         int end = source.limit();
         long at = offset;
-        int pieceBytes = hurried ? HURRIED_PIECE_BYTES : PIECE_BYTES;
+        int syncBytes = unthrottled ? UNTHROTTLED_SYNC_BYTES : SYNC_BYTES;
         while (source.position() < end) {
-            if (unforced >= pieceBytes) {
+            if (unforced >= syncBytes) {
                 long began = System.nanoTime();
                 force();
-                restAsLongAsSince(began);
+                throttle(began);
             }
-            source.limit(Math.min(end, source.position() + pieceBytes - unforced));
+            source.limit(Math.min(end, source.position() + syncBytes - unforced));
             int written = channel.write(source, at);
             at += written;
             unforced += written;
@@ -98,11 +98,11 @@ final class FileDisk implements PageDisk {
         source.limit(end);
     }
 
-    private void restAsLongAsSince(long beganNanos) {
-        if (hurried) {
+    private void throttle(long beganNanos) {
+        if (unthrottled) {
             return;
         }
-        long nanos = Math.min(System.nanoTime() - beganNanos, MAX_REST_NANOS);
+        long nanos = Math.min(System.nanoTime() - beganNanos, MAX_PAUSE_NANOS);
         LockSupport.parkNanos(this, nanos);
         restedNanos += nanos;
     }
@@ -110,10 +110,10 @@ final class FileDisk implements PageDisk {
     @Override
     public void truncate(long size) throws IOException {
         for (long length = channel.size(); length > size;) {
-            length = Math.max(size, length - PIECE_BYTES);
+            length = Math.max(size, length - SYNC_BYTES);
             long began = System.nanoTime();
             channel.truncate(length);
-            restAsLongAsSince(began);
+            throttle(began);
         }
     }
 
@@ -125,8 +125,8 @@ final class FileDisk implements PageDisk {
     }
 
     @Override
-    public void hurry(boolean hurry) {
-        hurried = hurry;
+    public void unthrottle(boolean unthrottle) {
+        unthrottled = unthrottle;
     }
 
     @Override

@@ -84,9 +84,9 @@ final class MapPages {
     Extent save(PageSpace space) throws IOException {
         PageMap map = space.map();
         while (chunks.size() > map.chunks()) {
-            giveUp(space, chunks.removeLast());
+            deallocate(space, chunks.removeLast());
         }
-        giveUp(space, index);
+        deallocate(space, index);
         int indexEntries = map.chunks() + SPARE_CHUNKS;
         int indexPage = space.take(Extent.pagesFor(indexBytes(indexEntries)));
         BitSet placed = new BitSet();
@@ -94,7 +94,7 @@ final class MapPages {
             while (chunks.size() <= chunk) {
                 chunks.add(Extent.NONE);
             }
-            giveUp(space, chunks.get(chunk));
+            deallocate(space, chunks.get(chunk));
             chunks.set(chunk, new Extent(space.take(1), 0, 0, false));
             placed.set(chunk);
         }
@@ -114,9 +114,9 @@ final class MapPages {
         return chunk;
     }
 
-    private static void giveUp(PageSpace space, Extent extent) {
+    private static void deallocate(PageSpace space, Extent extent) {
         if (!extent.isNone()) {
-            space.giveUp(extent.page(), extent.pages());
+            space.deallocate(extent.page(), extent.pages());
         }
     }
 

@@ -31,7 +31,7 @@ interface PageDisk extends Closeable {
      * Turns write throttling off (true) or on (false). Throttling leaves disk bandwidth to other writers, such as the
      * Raft log.
      */
-    default void hurry(boolean hurry) {}
+    default void unthrottle(boolean unthrottle) {}
 
     /** Returns the total time that throttling has paused writes. Thread-safe. */
     default long restedNanos() {

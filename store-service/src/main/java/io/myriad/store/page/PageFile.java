@@ -164,7 +164,7 @@ public final class PageFile implements AutoCloseable {
             states.add(state);
             newest = state;
             inTransaction = false;
-            disk.hurry(false);
+            disk.unthrottle(false);
             release();
             failure = null;
         } catch (IOException | RuntimeException e) {
@@ -173,12 +173,12 @@ public final class PageFile implements AutoCloseable {
         }
     }
 
-    void hurry() {
-        disk.hurry(true);
+    void unthrottle() {
+        disk.unthrottle(true);
     }
 
     void rollback() {
-        disk.hurry(false);
+        disk.unthrottle(false);
         pages.discard();
         space.rollback();
         inTransaction = false;

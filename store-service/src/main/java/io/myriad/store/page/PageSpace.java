@@ -45,7 +45,7 @@ final class PageSpace {
     }
 
     /** Makes the rest of the transaction allocate runs before the given page where they fit. */
-    void takeBefore(int page) {
+    void allocateBefore(int page) {
         limit = page;
     }
 
@@ -78,7 +78,7 @@ final class PageSpace {
     }
 
     /** Frees a run, which must match an earlier allocation exactly. */
-    void giveUp(int start, int length) {
+    void deallocate(int start, int length) {
         map.free(start, length);
         if (fresh.contains(start)) {
             fresh.remove(start);
@@ -101,7 +101,7 @@ final class PageSpace {
     void rollback() {
         while (!fresh.isEmpty()) {
             int start = fresh.first();
-            giveUp(start, map.runLength(start));
+            deallocate(start, map.runLength(start));
         }
         pinned.rollback(map::use);
         limit = 0;

@@ -86,8 +86,8 @@ public final class PageTransaction implements AutoCloseable {
     }
 
     /** Disables write throttling for the rest of the transaction. */
-    public void hurry() {
-        file.hurry();
+    public void unthrottle() {
+        file.unthrottle();
     }
 
     private void spill() throws IOException {

@@ -48,7 +48,7 @@ final class TailMover {
             }
             before = start;
             if (!space.isFresh(start)) {
-                space.takeBefore(start);
+                space.allocateBefore(start);
                 moveRun(start, length);
                 moved += length;
             }

@@ -77,7 +77,7 @@ final class TreeEditor {
 
     private TreeNode load(Extent extent) throws IOException {
         TreeNode node = new TreeNode(read(extent));
-        giveUp(extent);
+        deallocate(extent);
         nodes++;
         return node;
     }
@@ -93,8 +93,8 @@ final class TreeEditor {
         }
     }
 
-    private void giveUp(Extent extent) {
-        space.giveUp(extent.page(), extent.pages());
+    private void deallocate(Extent extent) {
+        space.deallocate(extent.page(), extent.pages());
     }
 
     private TreeNode leafFor(byte[] key) throws IOException {
@@ -143,7 +143,7 @@ final class TreeEditor {
         TreeNode leaf = leafFor(key);
         int found = leaf.find(key);
         if (found >= 0 && leaf.value(found) instanceof Content.Run before) {
-            giveUp(before.extent());
+            deallocate(before.extent());
         }
         Content content;
         if (!isInline(key.length, value.remaining())) {
@@ -202,7 +202,7 @@ final class TreeEditor {
             return false;
         }
         if (leaf.value(found) instanceof Content.Run run) {
-            giveUp(run.extent());
+            deallocate(run.extent());
         }
         leaf.remove(found, found + 1);
         return true;
@@ -230,7 +230,7 @@ final class TreeEditor {
             int end = to == null ? node.count() : Math.max(begin, insertionPoint(node, to));
             for (int index = begin; index < end; index++) {
                 if (node.value(index) instanceof Content.Run run) {
-                    giveUp(run.extent());
+                    deallocate(run.extent());
                 }
             }
             node.remove(begin, end);
@@ -242,7 +242,7 @@ final class TreeEditor {
             byte @Nullable [] childLow = index == 0 ? low : node.key(index);
             byte @Nullable [] childHigh = index + 1 < node.count() ? node.key(index + 1) : high;
             if (isAfter(childLow, from) && (to == null || childHigh != null && compare(childHigh, to) <= 0)) {
-                giveUpBelow(node.value(index), node.level() - 1);
+                deallocateSubtree(node.value(index), node.level() - 1);
                 node.remove(index, index + 1);
                 continue;
             }
@@ -271,14 +271,14 @@ final class TreeEditor {
     }
 
     /** Frees the pages of a node and its whole subtree. */
-    private void giveUpBelow(Content content, int level) throws IOException {
+    private void deallocateSubtree(Content content, int level) throws IOException {
         switch (content) {
             case Content.Inline inline -> {}
-            case Content.Run run -> giveUp(run.extent());
-            case Extent extent -> giveUpBelow(extent, level);
+            case Content.Run run -> deallocate(run.extent());
+            case Extent extent -> deallocateSubtree(extent, level);
             case TreeNode node -> {
                 for (int index = 0; index < node.count(); index++) {
-                    giveUpBelow(node.value(index), level - 1);
+                    deallocateSubtree(node.value(index), level - 1);
                 }
             }
         }
@@ -287,16 +287,16 @@ final class TreeEditor {
     /**
      * Frees a stored subtree, or a value's run if {@code level} is -1. A leaf is read only if it has values in runs.
      */
-    private void giveUpBelow(Extent extent, int level) throws IOException {
+    private void deallocateSubtree(Extent extent, int level) throws IOException {
         if (level > 0 || level == 0 && extent.values()) {
             NodePage node = read(extent);
             for (int index = 0; index < node.count(); index++) {
                 if (node.isRun(index)) {
-                    giveUpBelow(node.extent(index), level - 1);
+                    deallocateSubtree(node.extent(index), level - 1);
                 }
             }
         }
-        giveUp(extent);
+        deallocate(extent);
     }
 
     /**
@@ -329,7 +329,7 @@ final class TreeEditor {
         }
         ByteBuffer run = pages.read(found.extent());
         RunKind.VALUE.expect(run, page, pages);
-        giveUp(found.extent());
+        deallocate(found.extent());
         leaf.set(index, new Content.Run(pages.write(space.take(found.extent().pages()), run, false), found.rest()));
         return true;
     }

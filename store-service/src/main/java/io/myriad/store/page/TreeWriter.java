@@ -6,7 +6,7 @@ import java.io.IOException;
  * Writes the nodes edited by a transaction to new pages, from the leaves up, because a node contains the checksums of
  * its children.
  *
- * <p>First, underfull nodes are merged with a neighbour and empty ones removed ({@link #settle}); then each node is
+ * <p>First, underfull nodes are merged with a neighbour and empty ones removed ({@link #rebalance}); then each node is
  * split into as many pages as it fills. A node in the middle of the tree is split evenly, to leave room in each part;
  * the last one of a level into full pages, because with ascending keys, such as revisions, nothing is inserted before
  * it again.
@@ -17,7 +17,7 @@ final class TreeWriter {
     static final int CAPACITY = Pages.PAGE_BYTES - RunKind.HEADER_BYTES;
 
     /** A node whose entries are smaller than this in total is merged with a neighbour. */
-    private static final int THIN_BYTES = CAPACITY / 4;
+    private static final int UNDERFULL_BYTES = CAPACITY / 4;
 
     private final Pages pages;
     private final PageSpace space;
@@ -38,7 +38,7 @@ final class TreeWriter {
     }
 
     private Extent writeRoot(TreeNode root) throws IOException {
-        settle(root);
+        rebalance(root);
         TreeNode top = root;
         while (top.level() > 0 && top.count() == 1) {
             if (!(top.value(0) instanceof TreeNode child)) {
@@ -58,13 +58,13 @@ final class TreeWriter {
     }
 
     /** Removes empty descendants of a node and merges underfull ones with a neighbour. */
-    private void settle(TreeNode node) throws IOException {
+    private void rebalance(TreeNode node) throws IOException {
         if (node.level() == 0) {
             return;
         }
         for (int index = 0; index < node.count(); index++) {
             if (node.value(index) instanceof TreeNode child) {
-                settle(child);
+                rebalance(child);
             }
         }
         for (int index = 0; index < node.count();) {
@@ -72,7 +72,7 @@ final class TreeWriter {
                 index++;
             } else if (child.count() == 0) {
                 node.remove(index, index + 1);
-            } else if (child.entryBytes() < THIN_BYTES && node.count() > 1) {
+            } else if (child.entryBytes() < UNDERFULL_BYTES && node.count() > 1) {
                 index = Math.max(index - 1, 0);
                 editor.child(node, index).append(editor.child(node, index + 1));
                 node.remove(index + 1, index + 2);

@@ -70,7 +70,7 @@ final class CommitNotice {
     private long lastIndex() {
         try {
             return node.getLastLogIndex();
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException e) {
             return -1;
         }
     }

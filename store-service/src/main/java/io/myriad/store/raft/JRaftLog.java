@@ -80,7 +80,7 @@ public final class JRaftLog implements ReplicatedLog {
      */
     private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.DAYS.toMillis(1);
     private static final int EVENT_RING_SIZE = 1024;
-    private static final Logger LOG = LoggerFactory.getLogger(JRaftLog.class);
+    private static final Logger log = LoggerFactory.getLogger(JRaftLog.class);
 
     private final long self;
     private final ReplicatedState state;
@@ -273,7 +273,7 @@ public final class JRaftLog implements ReplicatedLog {
         Task task = new Task(ByteBuffer.wrap(entry), status -> callback.accept(outcomeOf(status)));
         try {
             node.apply(task);
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException e) {
             // JRaft has already passed the error to the closure.
         }
     }
@@ -300,7 +300,7 @@ public final class JRaftLog implements ReplicatedLog {
         try {
             node.readIndex(new byte[0], new ReadIndexCallback(status -> callback
                     .accept(status.isOk() ? null : leadership.known() ? StoreError.TIMEOUT : StoreError.NO_LEADER)));
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException e) {
             // JRaft has already passed the error to the closure.
         }
     }
@@ -421,7 +421,7 @@ public final class JRaftLog implements ReplicatedLog {
     private void writeSnapshot(Runnable done) {
         node.snapshot(status -> {
             if (!status.isOk() && status.getRaftError() != LOG_KEPT) {
-                LOG.warn("Snapshot not written: {}", status.getErrorMsg());
+                log.warn("Snapshot not written: {}", status.getErrorMsg());
             }
             done.run();
         });
@@ -506,7 +506,7 @@ public final class JRaftLog implements ReplicatedLog {
                     }
                 }
             } catch (IOException | RuntimeException e) {
-                LOG.error("Failed to write snapshot: {}", e.toString());
+                log.error("Failed to write snapshot: {}", e.toString());
                 // Not reported as an I/O error, because JRaft would stop the node. The log is intact, and the next
                 // snapshot may succeed.
                 status = new Status(RaftError.ECANCELED, "%s", e.toString());
@@ -523,7 +523,7 @@ public final class JRaftLog implements ReplicatedLog {
                 return true;
             } catch (IOException | RuntimeException e) {
                 problem = "failed to load snapshot " + reader.getPath() + ": " + e.getMessage();
-                LOG.error("{}", problem);
+                log.error("{}", problem);
                 return false;
             }
         }
@@ -534,14 +534,14 @@ public final class JRaftLog implements ReplicatedLog {
             leaderChanges++;
             group.refresh();
             leadership = new Leadership(self, newTerm, true);
-            LOG.info("Became leader at term {}", newTerm);
+            log.info("Became leader at term {}", newTerm);
             state.leading(newTerm);
         }
 
         @Override
         public void onLeaderStop(Status status) {
             leadership = Leadership.NONE;
-            LOG.info("Lost leadership: {}", status.getErrorMsg());
+            log.info("Lost leadership: {}", status.getErrorMsg());
             state.following();
         }
 

@@ -29,7 +29,7 @@ final class LazySnapshotFiles extends SnapshotFileReader {
      * How long a request waits for the files to be written. After that the member is told to retry, which it does a
      * second later.
      */
-    private static final long PATIENCE_MILLIS = 2000;
+    private static final long WAIT_MILLIS = 2000;
 
     private final Path directory;
     private final ReplicatedState state;
@@ -63,7 +63,7 @@ final class LazySnapshotFiles extends SnapshotFileReader {
 
     private void awaitFullState() throws IOException, RetryAgainException {
         try {
-            prepare().get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            prepare().get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new RetryAgainException("snapshot is not ready yet");
         } catch (ExecutionException e) {

@@ -27,16 +27,16 @@ final class LeaderFailureDetector {
     private static final long TURN_MILLIS = 200;
     /** Delay before the first member campaigns, so that the others detect the failure too. */
     private static final long FIRST_TURN_MILLIS = 20;
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
+    private static final Logger log = LoggerFactory.getLogger(LeaderFailureDetector.class);
     private static final VarHandle LEADER_HEARD_MILLIS;
-    private static final MethodHandle SEEK_ELECTION;
+    private static final MethodHandle CAMPAIGN;
 
     static {
         try {
             // JRaft has no API to report that the leader has failed.
             MethodHandles.Lookup node = MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup());
             LEADER_HEARD_MILLIS = node.findVarHandle(NodeImpl.class, "lastLeaderTimestamp", long.class);
-            SEEK_ELECTION = node.findVirtual(NodeImpl.class, "handleElectionTimeout",
+            CAMPAIGN = node.findVirtual(NodeImpl.class, "handleElectionTimeout",
                     MethodType.methodType(void.class));
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
@@ -59,20 +59,20 @@ final class LeaderFailureDetector {
         if (leader == 0 || leader == self || !RaftGroup.peerOf(leader).getEndpoint().equals(member)) {
             return;
         }
-        LOG.info("Leader {} refuses connections, starting an election", Long.toHexString(leader));
+        log.info("Leader {} refuses connections, starting an election", Long.toHexString(leader));
         LEADER_HEARD_MILLIS.setVolatile(node, Utils.monotonicMs() - node.getOptions().getElectionTimeoutMs());
         if (group.isVoter(self)) {
             CompletableFuture.delayedExecutor(FIRST_TURN_MILLIS + TURN_MILLIS * group.votersBefore(self, leader),
-                    TimeUnit.MILLISECONDS).execute(this::seekElection);
+                    TimeUnit.MILLISECONDS).execute(this::campaign);
         }
     }
 
     /** Starts a pre-vote, unless there is a new leader or an election in progress. */
-    private void seekElection() {
+    private void campaign() {
         try {
-            SEEK_ELECTION.invokeExact(node);
+            CAMPAIGN.invokeExact(node);
         } catch (Throwable e) {
-            LOG.warn("Failed to start an election, waiting for the election timeout: {}", e.toString());
+            log.warn("Failed to start an election, waiting for the election timeout: {}", e.toString());
         }
     }
 }

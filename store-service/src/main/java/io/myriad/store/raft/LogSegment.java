@@ -33,8 +33,8 @@ final class LogSegment implements AutoCloseable {
     private static final int FRAME_MAGIC = 0x4D46524D;
     private static final int SECTOR_BYTES = 512;
     /** Size of each preallocation of zeros. The frame that triggers it is delayed by about half a millisecond. */
-    private static final int AHEAD_BYTES = 256 << 10;
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(AHEAD_BYTES).asReadOnlyBuffer();
+    private static final int PREALLOCATE_BYTES = 256 << 10;
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(PREALLOCATE_BYTES).asReadOnlyBuffer();
 
     private final Path path;
     private final FileChannel channel;
@@ -206,9 +206,9 @@ final class LogSegment implements AutoCloseable {
     }
 
     private void allocate(int needed) throws IOException {
-        long target = Math.max(end + needed, allocated) + AHEAD_BYTES;
+        long target = Math.max(end + needed, allocated) + PREALLOCATE_BYTES;
         for (long at = allocated; at < target;) {
-            int length = (int) Math.min(AHEAD_BYTES, target - at);
+            int length = (int) Math.min(PREALLOCATE_BYTES, target - at);
             writeFully(channel, ZEROS.slice(0, length), at);
             at += length;
         }

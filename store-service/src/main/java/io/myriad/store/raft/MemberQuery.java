@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends single requests to a member's peer URL from a process that has not joined the cluster. */
 public final class MemberQuery {
 
-    private static final long ANYBODY = 1;
+    private static final long ANY_CLUSTER = 1;
     private static final long TIMEOUT_MILLIS = 5000;
 
     private MemberQuery() {}
@@ -28,8 +28,8 @@ public final class MemberQuery {
             byte[] body) throws InterruptedException {
         CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();
         try (PeerTransport transport = new PeerTransport(clusterId, tls, null)) {
-            transport.locate(ANYBODY, address);
-            PeerConnection connection = transport.awaitConnection(RaftGroup.peerOf(ANYBODY).getEndpoint());
+            transport.locate(ANY_CLUSTER, address);
+            PeerConnection connection = transport.awaitConnection(RaftGroup.peerOf(ANY_CLUSTER).getEndpoint());
             if (connection == null) {
                 return null;
             }

@@ -31,7 +31,7 @@ final class PeerAddresses extends AddressResolverGroup<InetSocketAddress> {
 
     private final Lookup lookup;
     private final long timeoutMillis;
-    private final Map<String, CompletableFuture<InetAddress>> underWay = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<InetAddress>> inFlight = new ConcurrentHashMap<>();
     private final Map<String, InetAddress> lastFound = new ConcurrentHashMap<>();
 
     /** @param timeoutMillis how long a connection waits for a lookup */
@@ -67,7 +67,7 @@ final class PeerAddresses extends AddressResolverGroup<InetSocketAddress> {
     }
 
     private CompletableFuture<InetAddress> find(String host) {
-        return underWay.computeIfAbsent(host, absent -> {
+        return inFlight.computeIfAbsent(host, absent -> {
             CompletableFuture<InetAddress> result = new CompletableFuture<>();
             Thread.ofPlatform().name("store-peer-lookup").daemon().start(() -> find(host, result));
             return result;
@@ -78,10 +78,10 @@ final class PeerAddresses extends AddressResolverGroup<InetSocketAddress> {
         try {
             InetAddress found = lookup.find(host);
             lastFound.put(host, found);
-            underWay.remove(host);
+            inFlight.remove(host);
             result.complete(found);
         } catch (UnknownHostException | RuntimeException e) {
-            underWay.remove(host);
+            inFlight.remove(host);
             result.completeExceptionally(e);
         }
     }

@@ -34,19 +34,19 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
      * Read timeout while a response is outstanding. As in etcd, the connection is then closed: TCP retransmits with
      * exponential backoff, so an old connection can stay silent for minutes after a partition has healed.
      */
-    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long READ_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** Interval between checks for timed-out requests. */
     private static final long EXPIRY_MILLIS = 100;
     private static final byte REQUEST = 0;
     private static final byte RESPONSE = 1;
-    private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
+    private static final Logger log = LoggerFactory.getLogger(PeerConnection.class);
 
     private final PeerTransport transport;
     private final Channel channel;
     private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicInteger nextRequest = new AtomicInteger();
     /** Time of the last read, or of connecting. Accessed on the event loop. */
-    private long heardNanos = System.nanoTime();
+    private long lastReadNanos = System.nanoTime();
     /** The only request type that the other side may send; 0: all. Used on the event loop. */
     private byte onlyKind;
     private @Nullable ScheduledFuture<?> expiry;
@@ -116,7 +116,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
             if (now - request.deadlineNanos >= 0) {
                 fail(number, new InvokeTimeoutException(
                         "no response from " + remoteAddress() + " within " + request.timeoutMillis + " ms"));
-                closeIfSilent();
+                closeOnReadTimeout();
             }
         });
     }
@@ -139,9 +139,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         }, timeoutMillis);
     }
 
-    private void closeIfSilent() {
-        if (System.nanoTime() - heardNanos > MAX_SILENCE_NANOS) {
-            LOG.warn("No response from peer {}, reconnecting", remoteAddress());
+    private void closeOnReadTimeout() {
+        if (System.nanoTime() - lastReadNanos > READ_TIMEOUT_NANOS) {
+            log.warn("No response from peer {}, reconnecting", remoteAddress());
             channel.close();
         }
     }
@@ -169,7 +169,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws Exception {
-        heardNanos = System.nanoTime();
+        lastReadNanos = System.nanoTime();
         transport.received(frame.readableBytes() + Integer.BYTES);
         byte kind = frame.readByte();
         int number = frame.readInt();
@@ -208,7 +208,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.warn("Connection to peer {} failed: {}", remoteAddress(), reasonOf(cause));
+        log.warn("Connection to peer {} failed: {}", remoteAddress(), reasonOf(cause));
         context.close();
     }
 

@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -97,7 +98,7 @@ final class PeerMessages {
             if (bytes.length == 0) {
                 throw new InvalidProtocolBufferException("empty call");
             }
-            return new Call(bytes[0], java.util.Arrays.copyOfRange(bytes, 1, bytes.length));
+            return new Call(bytes[0], Arrays.copyOfRange(bytes, 1, bytes.length));
         }
         if (number == RESPONSE) {
             return new Response(bytes);

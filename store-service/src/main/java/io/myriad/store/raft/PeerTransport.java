@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
+import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -66,7 +68,7 @@ public final class PeerTransport implements AutoCloseable {
     public static final byte MEMBERS = 4;
 
     static final long UNKNOWN_CLUSTER = 0;
-    private static final long GREETING = 0x4D59524941440001L;
+    private static final long PREAMBLE = 0x4D59524941440001L;
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
     /** The part of the connect timeout that DNS resolution may take. */
     private static final int LOOKUP_TIMEOUT_MILLIS = 400;
@@ -74,7 +76,7 @@ public final class PeerTransport implements AutoCloseable {
     private static final int PROCESSOR_THREADS = 4;
     private static final int MAX_WAITING_REQUESTS = 10_000;
     private static final int WRITE_BUFFER_HIGH_BYTES = 8 << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(PeerTransport.class);
+    private static final Logger log = LoggerFactory.getLogger(PeerTransport.class);
 
     private final long clusterId;
     private final @Nullable SslContext clientTls;
@@ -164,7 +166,7 @@ public final class PeerTransport implements AutoCloseable {
                         if (serverTls != null) {
                             channel.pipeline().addLast(serverTls.newHandler(channel.alloc()));
                         }
-                        channel.pipeline().addLast(new GreetingReader());
+                        channel.pipeline().addLast(new PreambleReader());
                         addConnection(channel);
                     }
                 });
@@ -189,7 +191,7 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /** Reads and checks the preamble of an accepted connection. */
-    private final class GreetingReader extends ChannelInboundHandlerAdapter {
+    private final class PreambleReader extends ChannelInboundHandlerAdapter {
         private @Nullable ByteBuf received;
 
         @Override
@@ -203,10 +205,10 @@ public final class PeerTransport implements AutoCloseable {
                 return;
             }
             received = null;
-            boolean greeted = all.readLong() == GREETING;
+            boolean greeted = all.readLong() == PREAMBLE;
             long cluster = all.readLong();
             if (!greeted || cluster != clusterId && cluster != UNKNOWN_CLUSTER) {
-                LOG.warn("Rejected peer connection from {}: protocol or cluster ID mismatch",
+                log.warn("Rejected peer connection from {}: protocol or cluster ID mismatch",
                         context.channel().remoteAddress());
                 all.release();
                 context.close();
@@ -229,7 +231,7 @@ public final class PeerTransport implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            LOG.warn("Peer connection from {} failed: {}", context.channel().remoteAddress(),
+            log.warn("Peer connection from {} failed: {}", context.channel().remoteAddress(),
                     PeerConnection.reasonOf(cause));
             context.close();
         }
@@ -283,7 +285,7 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     private ChannelFuture connect(Endpoint endpoint, InetSocketAddress address) {
-        return java.util.Objects.requireNonNull(outgoing.compute(endpoint, (key, existing) -> {
+        return Objects.requireNonNull(outgoing.compute(endpoint, (key, existing) -> {
             if (existing != null && (!existing.isDone() || existing.channel().isActive())) {
                 return existing;
             }
@@ -310,7 +312,7 @@ public final class PeerTransport implements AutoCloseable {
                 if (result.isSuccess()) {
                     Channel channel = connecting.channel();
                     channel.writeAndFlush(
-                            channel.alloc().buffer(2 * Long.BYTES).writeLong(GREETING).writeLong(clusterId));
+                            channel.alloc().buffer(2 * Long.BYTES).writeLong(PREAMBLE).writeLong(clusterId));
                     processors.execute(() -> connectListeners.forEach(listener -> listener.accept(endpoint)));
                     reached.add(endpoint);
                     channel.closeFuture().addListener(lost -> {
@@ -354,7 +356,7 @@ public final class PeerTransport implements AutoCloseable {
     /** Handles a request. Called on the event loop, in the order of sending. */
     void handle(PeerConnection connection, int number, Object request) {
         if (!connection.mayAsk(request)) {
-            LOG.warn("Rejected request from {}: not a member of this cluster", connection.remoteAddress());
+            log.warn("Rejected request from {}: not a member of this cluster", connection.remoteAddress());
             connection.close();
             return;
         }
@@ -367,19 +369,19 @@ public final class PeerTransport implements AutoCloseable {
             return;
         }
         if (request instanceof AppendEntriesRequest append && append.getEntriesCount() == 0
-                && Failpoint.RAFT_DROP_HEARTBEAT.leavesOut()) {
+                && Failpoint.RAFT_DROP_HEARTBEAT.hitAndSkip()) {
             return;
         }
         RpcProcessor<Object> processor = byRequest.get(request.getClass());
         if (processor == null) {
-            LOG.warn("Ignoring unknown request {} from {}", request.getClass().getName(), connection.remoteAddress());
+            log.warn("Ignoring unknown request {} from {}", request.getClass().getName(), connection.remoteAddress());
             return;
         }
         Context context = new Context(connection, number);
         try {
             executorOf(request).execute(() -> processor.handleRequest(context, request));
         } catch (RejectedExecutionException e) {
-            LOG.warn("Too many pending peer requests, dropped one from {}", connection.remoteAddress());
+            log.warn("Too many pending peer requests, dropped one from {}", connection.remoteAddress());
         }
     }
 
@@ -388,7 +390,7 @@ public final class PeerTransport implements AutoCloseable {
         try {
             entries.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.warn("Too many pending entries, dropped a commit notification");
+            log.warn("Too many pending entries, dropped a commit notification");
         }
     }
 
@@ -412,7 +414,7 @@ public final class PeerTransport implements AutoCloseable {
         }
 
         @Override
-        public com.alipay.sofa.jraft.rpc.Connection getConnection() {
+        public Connection getConnection() {
             throw new UnsupportedOperationException("not used by the registered processors");
         }
 

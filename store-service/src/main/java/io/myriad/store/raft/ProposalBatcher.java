@@ -59,10 +59,10 @@ public final class ProposalBatcher implements AutoCloseable {
     /** Interval between checks whether paused proposals may continue. */
     private static final long HELD_NANOS = 1_000_000L;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
+    private static final Logger log = LoggerFactory.getLogger(ProposalBatcher.class);
 
     private final long memberId;
-    private final ReplicatedLog log;
+    private final ReplicatedLog raftLog;
     private final LongSupplier nanoTime;
     private final Executor later;
     private final long windowNanos;
@@ -116,8 +116,8 @@ public final class ProposalBatcher implements AutoCloseable {
          */
         synchronized void append(Consumer<ReplicatedLog.Outcome> callback) {
             if (!givenUp) {
-                takenInTerm = log.leadership().term();
-                log.append(entry, callback);
+                takenInTerm = raftLog.leadership().term();
+                raftLog.append(entry, callback);
             }
         }
 
@@ -146,18 +146,18 @@ public final class ProposalBatcher implements AutoCloseable {
      * @param windowNanos maximum time that a small entry waits for earlier entries
      * @param timeoutNanos timeout of a proposal
      */
-    public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog log, long windowNanos, long timeoutNanos,
+    public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog raftLog, long windowNanos, long timeoutNanos,
             LongSupplier nanoTime) {
-        this(memberId, firstBatchId, log, windowNanos, timeoutNanos, nanoTime,
+        this(memberId, firstBatchId, raftLog, windowNanos, timeoutNanos, nanoTime,
                 CompletableFuture.delayedExecutor(REJECTED_RETRY_NANOS, TimeUnit.NANOSECONDS));
     }
 
     /** @param later runs tasks after a short delay, on any thread; used to retry rejected entries */
-    public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog log, long windowNanos, long timeoutNanos,
+    public ProposalBatcher(long memberId, long firstBatchId, ReplicatedLog raftLog, long windowNanos, long timeoutNanos,
             LongSupplier nanoTime, Executor later) {
         this.memberId = memberId;
         this.nextBatchId = firstBatchId;
-        this.log = log;
+        this.raftLog = raftLog;
         this.windowNanos = windowNanos;
         this.timeoutNanos = timeoutNanos;
         this.nanoTime = nanoTime;
@@ -324,7 +324,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
     private void retryLater(Batch batch) {
         if (closed || nanoTime.getAsLong() - batch.deadlineNanos >= 0) {
-            fail(batch, log.leadership().known() ? StoreError.TIMEOUT : StoreError.NO_LEADER);
+            fail(batch, raftLog.leadership().known() ? StoreError.TIMEOUT : StoreError.NO_LEADER);
             return;
         }
         later.execute(() -> {
@@ -344,7 +344,7 @@ public final class ProposalBatcher implements AutoCloseable {
     public void expire() {
         long now = nanoTime.getAsLong();
         long settled = settledTerm;
-        ReplicatedLog.Leadership leader = log.leadership();
+        ReplicatedLog.Leadership leader = raftLog.leadership();
         for (Batch batch : pending.values()) {
             if (batch.isFromBefore(settled)) {
                 fail(batch, StoreError.TIMEOUT_LEADER_FAILED);
@@ -366,7 +366,7 @@ public final class ProposalBatcher implements AutoCloseable {
      * were retried with the new one.
      */
     private void settle(long term) {
-        log.readIndex(error -> {
+        raftLog.readIndex(error -> {
             if (error == null) {
                 settledTerm = term;
             }
@@ -476,7 +476,7 @@ public final class ProposalBatcher implements AutoCloseable {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.warn("Proposal callback failed", e);
+                    log.warn("Proposal callback failed", e);
                 }
             }
         }

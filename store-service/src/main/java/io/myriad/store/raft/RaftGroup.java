@@ -27,7 +27,7 @@ public final class RaftGroup {
     /** JRaft requires a port; it is not used. */
     private static final int NO_PORT = 1;
     private static final int CHECKS_IN_ELECTION_TIMEOUT = 4;
-    private static final Logger LOG = LoggerFactory.getLogger(RaftGroup.class);
+    private static final Logger log = LoggerFactory.getLogger(RaftGroup.class);
 
     private final NodeImpl node;
     private final long self;
@@ -125,10 +125,10 @@ public final class RaftGroup {
             node.changePeers(configuration, status -> {
                 ended();
                 if (status.isOk()) {
-                    LOG.info("Raft configuration changed to {}", configuration);
+                    log.info("Raft configuration changed to {}", configuration);
                     done.run();
                 } else {
-                    LOG.info("Raft configuration change to {} failed, retrying: {}", configuration,
+                    log.info("Raft configuration change to {} failed, retrying: {}", configuration,
                             status.getErrorMsg());
                 }
             });

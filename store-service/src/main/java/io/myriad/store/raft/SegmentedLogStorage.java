@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -58,7 +59,7 @@ final class SegmentedLogStorage implements LogStorage {
     private static final int OFFSET_BITS = 32;
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;
     private static final int KEPT_BUFFER_BYTES = 4 << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(SegmentedLogStorage.class);
+    private static final Logger log = LoggerFactory.getLogger(SegmentedLogStorage.class);
 
     private final Path directory;
     private final boolean sync;
@@ -70,7 +71,7 @@ final class SegmentedLogStorage implements LogStorage {
     private final ArrayDeque<LogSegment> segments = new ArrayDeque<>();
     private final Map<Integer, LogSegment> byNumber = new HashMap<>();
     private final UnusedSegments unusedSegments = new UnusedSegments();
-    private long[] places = new long[1024];
+    private long[] locations = new long[1024];
     private int begin;
     private int count;
     private long firstIndex = 1;
@@ -113,7 +114,7 @@ final class SegmentedLogStorage implements LogStorage {
             configurationIndexes.clear();
             return true;
         } catch (IOException | RuntimeException e) {
-            LOG.error("Failed to open log in {}: {}", directory, e.getMessage());
+            log.error("Failed to open log in {}: {}", directory, e.getMessage());
             onProblem.accept("failed to open log: " + e.getMessage());
             return false;
         } finally {
@@ -177,7 +178,7 @@ final class SegmentedLogStorage implements LogStorage {
             throw new IllegalStateException("log entry " + index + " found after entry " + (firstIndex + count - 1));
         }
         while (payload.hasRemaining()) {
-            addPlace(number, offset + payload.position());
+            addLocation(number, offset + payload.position());
             int length = payload.getInt();
             if (payload.get(payload.position() + Integer.BYTES) == EntryType.ENTRY_TYPE_CONFIGURATION.getNumber()) {
                 configurationIndexes.add(firstIndex + count - 1);
@@ -247,32 +248,32 @@ final class SegmentedLogStorage implements LogStorage {
         }
     }
 
-    private void addPlace(long segmentNumber, long offset) {
-        if (begin + count == places.length) {
-            places = begin > places.length / 2
-                    ? Arrays.copyOfRange(places, begin, begin + places.length)
-                    : Arrays.copyOfRange(places, begin, begin + 2 * places.length);
+    private void addLocation(long segmentNumber, long offset) {
+        if (begin + count == locations.length) {
+            locations = begin > locations.length / 2
+                    ? Arrays.copyOfRange(locations, begin, begin + locations.length)
+                    : Arrays.copyOfRange(locations, begin, begin + 2 * locations.length);
             begin = 0;
         }
-        places[begin + count++] = segmentNumber << OFFSET_BITS | offset;
+        locations[begin + count++] = segmentNumber << OFFSET_BITS | offset;
     }
 
     private void keepUntil(long lastKept) {
         count = (int) Math.clamp(lastKept - firstIndex + 1, 0, count);
     }
 
-    private long placeOf(long index) {
-        return places[begin + (int) (index - firstIndex)];
+    private long locationOf(long index) {
+        return locations[begin + (int) (index - firstIndex)];
     }
 
-    private LogSegment segmentOf(long place) {
-        return java.util.Objects.requireNonNull(byNumber.get((int) (place >>> OFFSET_BITS)));
+    private LogSegment segmentOf(long location) {
+        return Objects.requireNonNull(byNumber.get((int) (location >>> OFFSET_BITS)));
     }
 
     private LogEntry read(long index) throws IOException {
-        long place = placeOf(index);
-        LogSegment segment = segmentOf(place);
-        long offset = place & 0xFFFF_FFFFL;
+        long location = locationOf(index);
+        LogSegment segment = segmentOf(location);
+        long offset = location & 0xFFFF_FFFFL;
         ByteBuffer header = segment.read(offset, ENTRY_HEADER_BYTES);
         ByteBuffer body = segment.read(offset + ENTRY_HEADER_BYTES, header.getInt(0));
         CRC32C checksum = new CRC32C();
@@ -309,7 +310,7 @@ final class SegmentedLogStorage implements LogStorage {
         try {
             return index < firstIndex || index >= firstIndex + count ? null : read(index);
         } catch (IOException e) {
-            LOG.error("{}", e.getMessage());
+            log.error("{}", e.getMessage());
             return null;
         } finally {
             lock.readLock().unlock();
@@ -378,7 +379,7 @@ final class SegmentedLogStorage implements LogStorage {
         lock.writeLock().lock();
         try {
             for (int start : starts) {
-                addPlace(segment.number(), payload + start);
+                addLocation(segment.number(), payload + start);
             }
         } finally {
             lock.writeLock().unlock();
@@ -422,7 +423,7 @@ final class SegmentedLogStorage implements LogStorage {
 
     private void fail(Exception e) {
         broken = true;
-        LOG.error("Failed to write log in {}: {}", directory, e.getMessage());
+        log.error("Failed to write log in {}: {}", directory, e.getMessage());
         onProblem.accept("failed to write log in " + directory + ": " + e.getMessage());
     }
 
@@ -453,7 +454,7 @@ final class SegmentedLogStorage implements LogStorage {
             // Start a new segment, whose header preserves the first index of the empty log across a restart.
             roll();
         }
-        long oldest = count == 0 ? segments.getLast().number() : places[begin] >>> OFFSET_BITS;
+        long oldest = count == 0 ? segments.getLast().number() : locations[begin] >>> OFFSET_BITS;
         while (segments.getFirst().number() < oldest) {
             LogSegment unused = segments.removeFirst();
             byNumber.remove((int) unused.number());
@@ -517,7 +518,7 @@ final class SegmentedLogStorage implements LogStorage {
             }
             unusedSegments.close();
         } catch (IOException e) {
-            LOG.warn("Failed to close log file: {}", e.getMessage());
+            log.warn("Failed to close log file: {}", e.getMessage());
         } finally {
             lock.writeLock().unlock();
             changing.unlock();

@@ -30,14 +30,14 @@ final class UnusedSegments implements AutoCloseable {
      * Pause between two truncations, which limits deletion to 64 MiB per second: faster than the log grows, without
      * keeping the disk busy for long.
      */
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1) / 256;
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1) / 256;
     /**
      * Maximum number of queued files. Further ones are deleted immediately, because disk space then matters more than
      * latency.
      */
     private static final int MAX_WAITING = 32;
     private static final long STOP_SECONDS = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(UnusedSegments.class);
+    private static final Logger log = LoggerFactory.getLogger(UnusedSegments.class);
 
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_WAITING),
@@ -51,7 +51,7 @@ final class UnusedSegments implements AutoCloseable {
     void add(Path file) throws IOException {
         try {
             thread.execute(() -> dispose(file));
-        } catch (RejectedExecutionException tooMany) {
+        } catch (RejectedExecutionException e) {
             Files.deleteIfExists(file);
         }
     }
@@ -66,13 +66,13 @@ final class UnusedSegments implements AutoCloseable {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 for (long length = channel.size() - PIECE_BYTES; length > 0; length -= PIECE_BYTES) {
                     channel.truncate(length);
-                    LockSupport.parkNanos(REST_NANOS);
+                    LockSupport.parkNanos(PAUSE_NANOS);
                 }
             }
             Files.deleteIfExists(file);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                LOG.warn("Failed to delete obsolete log file {}: {}", file, e.toString());
+                log.warn("Failed to delete obsolete log file {}: {}", file, e.toString());
             }
         }
     }
@@ -83,7 +83,7 @@ final class UnusedSegments implements AutoCloseable {
         thread.shutdownNow();
         try {
             if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("Timed out waiting for the deletion of obsolete log files");
+                log.warn("Timed out waiting for the deletion of obsolete log files");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

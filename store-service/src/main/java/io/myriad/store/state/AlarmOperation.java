@@ -1,5 +1,6 @@
 package io.myriad.store.state;
 
+import java.util.Arrays;
 import java.util.List;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -32,7 +33,7 @@ public final class AlarmOperation {
                 }
                 yield alarms.raise(alarm) ? answer(header, List.of(alarm)) : StoreError.TOO_MANY_REQUESTS;
             }
-            case DEACTIVATE -> answer(header, alarm != null && alarms.lower(alarm) ? List.of(alarm) : List.of());
+            case DEACTIVATE -> answer(header, alarm != null && alarms.disarm(alarm) ? List.of(alarm) : List.of());
         };
     }
 
@@ -61,7 +62,7 @@ public final class AlarmOperation {
         AlarmResponse.Builder response = AlarmResponse.newBuilder();
         alarms.forEach(alarm -> response.addAlarms(message(alarm)));
         byte[] rest = response.build().toByteArray();
-        byte[] bytes = java.util.Arrays.copyOf(header, header.length + rest.length);
+        byte[] bytes = Arrays.copyOf(header, header.length + rest.length);
         System.arraycopy(rest, 0, bytes, header.length, rest.length);
         return Reply.of(WireMessage.of(bytes));
     }

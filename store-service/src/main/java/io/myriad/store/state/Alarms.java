@@ -84,7 +84,7 @@ public final class Alarms {
     }
 
     /** Disarms an alarm; returns false if it was not active. A quota can disarm only alarms raised by a quota. */
-    boolean lower(Alarm alarm) {
+    boolean disarm(Alarm alarm) {
         List<Alarm> next = new ArrayList<>(raised);
         boolean lowered = next.removeIf(each -> each.isSame(alarm) && (each.byQuota || !alarm.byQuota));
         raised = List.copyOf(next);

@@ -2,6 +2,7 @@ package io.myriad.store.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -136,7 +137,7 @@ public record AuthState(boolean enabled, long revision, ByteString secret, Sorte
     }
 
     private Role role(String name) {
-        return java.util.Objects.requireNonNull(roles.get(name));
+        return Objects.requireNonNull(roles.get(name));
     }
 
     /**

@@ -17,7 +17,7 @@ import io.myriad.store.value.ValueStoreUnavailableException;
  */
 final class BlockingValueSource implements ValueSource {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockingValueSource.class);
+    private static final Logger log = LoggerFactory.getLogger(BlockingValueSource.class);
     private static final long PAUSE_MILLIS = 500;
 
     private final ValueSource source;
@@ -42,7 +42,7 @@ final class BlockingValueSource implements ValueSource {
             try {
                 byte[][] values = source.read(modRevisions, subRevisions);
                 if (reported != null) {
-                    LOG.info("Value store is available again, applying entries");
+                    log.info("Value store is available again, applying entries");
                 }
                 return values;
             } catch (ValueStoreUnavailableException e) {
@@ -51,7 +51,7 @@ final class BlockingValueSource implements ValueSource {
                 }
                 String problem = String.valueOf(e.getMessage());
                 if (!problem.equals(reported)) {
-                    LOG.warn("Failed to read a value, not applying entries until the value store is available: {}",
+                    log.warn("Failed to read a value, not applying entries until the value store is available: {}",
                             problem);
                     reported = problem;
                 }

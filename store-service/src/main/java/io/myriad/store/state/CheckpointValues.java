@@ -43,7 +43,7 @@ interface CheckpointValues {
     boolean hasLostValues();
 
     /** Whether entries that refer to values in a value store can be read. */
-    boolean knowReferences();
+    boolean allowsReferences();
 
     /** Reads full key-values; an element is null if its version does not exist. */
     byte[][] read(PageReader file, long[] modRevisions, int[] subRevisions) throws IOException;
@@ -79,7 +79,7 @@ interface CheckpointValues {
         }
 
         @Override
-        public boolean knowReferences() {
+        public boolean allowsReferences() {
             return false;
         }
 
@@ -100,8 +100,8 @@ interface CheckpointValues {
     }
 
     /** Stores long values in the value store and short ones in the page file. */
-    final class Elsewhere implements CheckpointValues {
-        private static final Logger LOG = LoggerFactory.getLogger(CheckpointValues.class);
+    final class InValueStore implements CheckpointValues {
+        private static final Logger log = LoggerFactory.getLogger(CheckpointValues.class);
 
         private final ExternalValues values;
         private final InFile file = new InFile();
@@ -113,7 +113,7 @@ interface CheckpointValues {
          */
         private boolean full;
 
-        Elsewhere(ExternalValues values) {
+        InValueStore(ExternalValues values) {
             this.values = values;
         }
 
@@ -146,7 +146,7 @@ interface CheckpointValues {
         private ValueStoreUnavailableException noted(ValueStoreUnavailableException fault) {
             if (fault.isFull() && !full) {
                 full = true;
-                LOG.warn("Keeping new values in the page file until compaction frees space: {}", fault.getMessage());
+                log.warn("Keeping new values in the page file until compaction frees space: {}", fault.getMessage());
             }
             return fault;
         }
@@ -160,7 +160,7 @@ interface CheckpointValues {
                 full &= toDelete.size() == 0;
                 toDelete = new RemovedVersions();
             } catch (IOException e) {
-                LOG.warn("Failed to delete {} obsolete values from the value store: {}", toDelete.size(),
+                log.warn("Failed to delete {} obsolete values from the value store: {}", toDelete.size(),
                         e.getMessage());
             }
         }
@@ -191,7 +191,7 @@ interface CheckpointValues {
         }
 
         @Override
-        public boolean knowReferences() {
+        public boolean allowsReferences() {
             return true;
         }
 

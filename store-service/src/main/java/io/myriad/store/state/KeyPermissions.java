@@ -39,10 +39,10 @@ final class KeyPermissions {
         }
 
         boolean holds(Range other) {
-            return Arrays.compareUnsigned(from, other.from) <= 0 && endsNotBefore(other.to);
+            return Arrays.compareUnsigned(from, other.from) <= 0 && endsAtOrAfter(other.to);
         }
 
-        boolean endsNotBefore(byte @Nullable [] end) {
+        boolean endsAtOrAfter(byte @Nullable [] end) {
             return to == null || end != null && Arrays.compareUnsigned(to, end) >= 0;
         }
     }
@@ -66,7 +66,7 @@ final class KeyPermissions {
             Range last = merged.isEmpty() ? null : merged.getLast();
             if (last == null || last.to != null && Arrays.compareUnsigned(last.to, range.from) < 0) {
                 merged.add(range);
-            } else if (!last.endsNotBefore(range.to)) {
+            } else if (!last.endsAtOrAfter(range.to)) {
                 merged.set(merged.size() - 1, new Range(last.from, range.to));
             }
         }

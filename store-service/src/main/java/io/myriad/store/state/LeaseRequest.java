@@ -1,5 +1,7 @@
 package io.myriad.store.state;
 
+import java.util.Arrays;
+
 import io.myriad.api.codec.WireReader;
 import io.myriad.store.wire.Wire;
 import io.myriad.store.wire.WireMessage;
@@ -30,7 +32,7 @@ public record LeaseRequest(long first, long second) {
     }
 
     static WireMessage grantResponse(byte[] header, long id, long ttlSeconds) {
-        byte[] bytes = java.util.Arrays.copyOf(header,
+        byte[] bytes = Arrays.copyOf(header,
                 header.length + Wire.varintFieldSize(id) + Wire.varintFieldSize(ttlSeconds));
         Wire.putVarintField(bytes, Wire.putVarintField(bytes, header.length, 2, id), 3, ttlSeconds);
         return WireMessage.of(bytes);

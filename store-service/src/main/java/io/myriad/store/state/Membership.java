@@ -80,8 +80,8 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
         }
         SortedMap<Long, Member> next = new TreeMap<>(Long::compareUnsigned);
         for (Member member : initial) {
-            Member said = members.get(member.getID());
-            next.put(member.getID(), said == null ? member : withAttributes(member, said));
+            Member published = members.get(member.getID());
+            next.put(member.getID(), published == null ? member : withAttributes(member, published));
         }
         return new Membership(true, next, removed);
     }
@@ -97,15 +97,16 @@ public record Membership(boolean known, SortedMap<Long, Member> members, SortedS
      * Returns a copy with the attributes (name and client URLs) that a member has published; unchanged if it was
      * removed.
      */
-    Membership withAttributesOf(Member said) {
-        Member member = members.get(said.getID());
-        return removed.contains(said.getID()) || known && member == null
+    Membership withAttributesOf(Member published) {
+        Member member = members.get(published.getID());
+        return removed.contains(published.getID()) || known && member == null
                 ? this
-                : with(withAttributes(member == null ? said : member, said));
+                : with(withAttributes(member == null ? published : member, published));
     }
 
-    private static Member withAttributes(Member member, Member said) {
-        return member.toBuilder().setName(said.getName()).clearClientURLs().addAllClientURLs(said.getClientURLsList())
+    private static Member withAttributes(Member member, Member published) {
+        return member.toBuilder().setName(published.getName()).clearClientURLs()
+                .addAllClientURLs(published.getClientURLsList())
                 .build();
     }
 

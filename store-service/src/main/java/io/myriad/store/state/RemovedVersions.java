@@ -13,7 +13,7 @@ final class RemovedVersions {
     private static final int SORTED_AT_ONCE = 1 << 18;
 
     private long[] revisions = new long[64];
-    private int[] places = new int[64];
+    private int[] subRevisions = new int[64];
     private int size;
 
     /** Receives versions. */
@@ -31,10 +31,10 @@ final class RemovedVersions {
     void add(long modRevision, int subRevision) {
         if (size == revisions.length) {
             revisions = Arrays.copyOf(revisions, size * 2);
-            places = Arrays.copyOf(places, size * 2);
+            subRevisions = Arrays.copyOf(subRevisions, size * 2);
         }
         revisions[size] = modRevision;
-        places[size++] = subRevision;
+        subRevisions[size++] = subRevision;
     }
 
     /**
@@ -45,7 +45,7 @@ final class RemovedVersions {
         for (int from = 0; from < size; from += SORTED_AT_ONCE) {
             List<Version> part = new ArrayList<>();
             for (int i = from; i < Math.min(size, from + SORTED_AT_ONCE); i++) {
-                part.add(new Version(revisions[i], places[i]));
+                part.add(new Version(revisions[i], subRevisions[i]));
             }
             part.sort(Comparator.comparingLong(Version::modRevision));
             for (Version version : part) {

@@ -37,9 +37,9 @@ public final class StateCheckpoint implements AutoCloseable {
      * A checkpoint's writes are throttled in favour of the Raft log until the store has grown by this much since the
      * capture.
      */
-    private static final long PATIENT_BYTES = 8L << 20;
+    private static final long MAX_THROTTLED_BACKLOG_BYTES = 8L << 20;
     /** Upper estimate of the bytes written to remove a version: the page that contained it. */
-    private static final long BYTES_A_REMOVAL = 4096;
+    private static final long BYTES_PER_REMOVAL = 4096;
 
     private final Path path;
     private final Opener opener;
@@ -61,7 +61,7 @@ public final class StateCheckpoint implements AutoCloseable {
      * Generation counter, incremented whenever the file's content is replaced or becomes unknown, which invalidates
      * earlier captures.
      */
-    private volatile int lineage;
+    private volatile int generation;
     private RemovedVersions removed = new RemovedVersions();
 
     /** Opens a page file, creating an empty one if it does not exist. */
@@ -86,7 +86,7 @@ public final class StateCheckpoint implements AutoCloseable {
         this.path = path;
         this.opener = opener;
         this.machine = machine;
-        this.values = values == null ? new CheckpointValues.InFile() : new CheckpointValues.Elsewhere(values);
+        this.values = values == null ? new CheckpointValues.InFile() : new CheckpointValues.InValueStore(values);
         file = opener.open(path);
         written = new DatabaseSize(file.fileBytes(), file.usedBytes(), 0);
         if (appliedIndex() == 0) {
@@ -158,7 +158,7 @@ public final class StateCheckpoint implements AutoCloseable {
         private final List<StoredLease> leases;
         private final StateSections sections;
         private final RemovedVersions taken;
-        private final int captured = lineage;
+        private final int captured = generation;
         private final long since;
         private final long appliedIndex;
         private final long appliedTerm;
@@ -181,7 +181,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 long stateBytes = source.footprint().keyValueBytes();
                 return stateBytes + stateBytes / 2;
             }
-            long[] bytes = {taken.size() * BYTES_A_REMOVAL};
+            long[] bytes = {taken.size() * BYTES_PER_REMOVAL};
             source.forEachAfter(since, version -> bytes[0] += 2L * version.size());
             return bytes[0];
         }
@@ -192,7 +192,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 Failpoint.BEFORE_START_DB_TXN.hit();
                 try (PageTransaction transaction = begin()) {
                     Failpoint.AFTER_START_DB_TXN.hit();
-                    if (lineage != captured) {
+                    if (generation != captured) {
                         throw new IOException(path + " was replaced after this checkpoint was captured");
                     }
                     put(transaction);
@@ -215,7 +215,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
         private void put(PageTransaction transaction) throws IOException {
             SnapshotSource.Sink put = version -> {
-                hurryIfBehind(transaction);
+                unthrottleIfBehind(transaction);
                 values.put(transaction, version.modRevision(), version.subRevision(), version.keyValue(),
                         version.isTombstone());
             };
@@ -237,7 +237,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 return;
             }
             taken.forEach((modRevision, subRevision) -> {
-                hurryIfBehind(transaction);
+                unthrottleIfBehind(transaction);
                 transaction.delete(StateEntries.versionKey(modRevision, subRevision));
             });
             source.forEachAfter(since, put);
@@ -247,16 +247,17 @@ public final class StateCheckpoint implements AutoCloseable {
          * Stops throttling if many writes have arrived since the capture, because they cannot be evicted until the next
          * checkpoint.
          */
-        private void hurryIfBehind(PageTransaction transaction) {
-            if (machine.footprint().keyValueBytes() - source.footprint().keyValueBytes() > PATIENT_BYTES) {
-                transaction.hurry();
+        private void unthrottleIfBehind(PageTransaction transaction) {
+            if (machine.footprint().keyValueBytes()
+                    - source.footprint().keyValueBytes() > MAX_THROTTLED_BACKLOG_BYTES) {
+                transaction.unthrottle();
             }
         }
 
         /** Resumes compaction. If the checkpoint was not written, its changes are included in the next one. */
         @Override
         public void close() {
-            if (!written && lineage == captured) {
+            if (!written && generation == captured) {
                 if (since < 0) {
                     forget();
                 } else {
@@ -334,7 +335,7 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     private void forget() {
-        lineage++;
+        generation++;
         writtenRevision = -1;
         keptRevision = Long.MAX_VALUE;
         recording = false;
@@ -370,7 +371,7 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Loads the file's state into the state machine and returns its applied index. */
     public long restore() throws IOException {
         StateEntries.Collector collector = new StateEntries.Collector(machine, usedBytes(),
-                values.knowReferences());
+                values.allowsReferences());
         try (PageReader reader = file.read()) {
             reader.visit(new byte[0], null, (key, value) -> {
                 collector.add(key, value);
@@ -440,7 +441,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     private void replace(Source source) throws IOException {
         try (PageTransaction transaction = begin()) {
-            transaction.hurry(); // No throttling: no client is served until the restore has finished.
+            transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {

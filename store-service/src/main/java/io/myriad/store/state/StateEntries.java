@@ -143,16 +143,16 @@ final class StateEntries {
         private StateSections sections = StateSections.NONE;
         private MvccStore.@Nullable Loader loader;
 
-        private final boolean knowReferences;
+        private final boolean allowsReferences;
 
         /**
          * @param storedBytes approximate total size of the versions to load
-         * @param knowReferences whether entries may refer to a value store
+         * @param allowsReferences whether entries may refer to a value store
          */
-        Collector(StoreMachine machine, long storedBytes, boolean knowReferences) {
+        Collector(StoreMachine machine, long storedBytes, boolean allowsReferences) {
             this.machine = machine;
             this.storedBytes = storedBytes;
-            this.knowReferences = knowReferences;
+            this.allowsReferences = allowsReferences;
         }
 
         /** Adds the entry whose key and value are the buffers' remaining bytes. */
@@ -164,7 +164,7 @@ final class StateEntries {
                 case VERSION -> {
                     byte flags = value.get();
                     if ((flags & REFERENCE_FLAG) != 0) {
-                        if (!knowReferences) {
+                        if (!allowsReferences) {
                             throw new IOException("--value-store is required: values are kept in a value store");
                         }
                         started().addReference(bytes(value), key.getLong(), key.getInt());

@@ -183,13 +183,13 @@ public final class StoreMachine {
         // A member that has not applied AUTH_ENABLE yet still proposes unauthenticated requests; they are rejected
         // here.
         boolean secretMissing = command == Command.AUTH_ENABLE && auth.secret().isEmpty();
-        return auth.enabled() && isOfClients(command) && !secretMissing
+        return auth.enabled() && isClientCommand(command) && !secretMissing
                 ? StoreError.USER_EMPTY
                 : applyPermitted(command, payload, decoded, term, answered);
     }
 
     /** Whether a command comes from clients and not from members themselves. */
-    private static boolean isOfClients(Command command) {
+    private static boolean isClientCommand(Command command) {
         return switch (command) {
             case COMPACT, LEASE_EXPIRE, LEASE_CHECKPOINT, MEMBER_ALARM, AUTHORIZED, MEMBER_PUBLISH, MEMBERS_INITIAL,
                     MEMBER_ADD, MEMBER_REMOVE, MEMBER_UPDATE, MEMBER_PROMOTE, FORCE_NEW_CLUSTER ->
@@ -270,12 +270,12 @@ public final class StoreMachine {
      * Returns the error for operations that add data while the NOSPACE alarm is active, or null. Operations that remove
      * data are still allowed.
      */
-    private @Nullable StoreError refusalToAdd() {
+    private @Nullable StoreError noSpaceError() {
         return alarms.isRaised(Alarms.Type.NO_SPACE) ? StoreError.NO_SPACE : null;
     }
 
     private Reply put(Operation.Put put, long term) {
-        StoreError refusal = refusalToAdd();
+        StoreError refusal = noSpaceError();
         StoreError error = refusal != null ? refusal : keys.check(put, store.latest());
         if (error != null) {
             return error;
@@ -295,7 +295,7 @@ public final class StoreMachine {
     }
 
     private Reply txn(Operation.Txn txn, long term) {
-        if (refusalToAdd() != null && txn.mayPut()) {
+        if (noSpaceError() != null && txn.mayPut()) {
             return StoreError.NO_SPACE;
         }
         TxnPlan plan = TxnPlan.of(txn, store.latest());
@@ -414,7 +414,7 @@ public final class StoreMachine {
     }
 
     private Reply grant(byte[] payload, long term) {
-        StoreError refusal = refusalToAdd();
+        StoreError refusal = noSpaceError();
         if (refusal != null) {
             return refusal;
         }

@@ -83,7 +83,7 @@ final class RedisErrors {
     /**
      * Whether the error suggests a failover, so that the address must be resolved again and the connections reopened.
      */
-    static boolean isOfAnotherServer(Throwable thrown) {
+    static boolean suggestsFailover(Throwable thrown) {
         String code = code(thrown);
         return code.equals("READONLY") || code.equals("MASTERDOWN");
     }

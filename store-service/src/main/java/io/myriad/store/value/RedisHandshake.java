@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * Checks made when the writing connection opens: that the server persists its data, that the key prefix belongs to
  * this member, and that no other connection writes for it.
  */
-final class RedisHandshake implements RedisLink.Greeting {
+final class RedisHandshake implements RedisLink.Initializer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RedisHandshake.class);
+    private static final Logger log = LoggerFactory.getLogger(RedisHandshake.class);
     private static final String POLICY = "maxmemory-policy";
     private static final String NO_EVICTION = "noeviction";
     private static final String APPEND_ONLY = "appendonly";
@@ -36,26 +36,26 @@ final class RedisHandshake implements RedisLink.Greeting {
     private final ValueStoreOptions options;
     private final ValueNamespace namespace;
     private final RedisTimeouts timeouts;
-    private final RedisErrors faults;
+    private final RedisErrors errors;
     private final Pattern ownLine;
 
     /** @param name the client name of this member's write connections */
     RedisHandshake(ValueStoreOptions options, ValueNamespace namespace, String name, RedisTimeouts timeouts,
-            RedisErrors faults) {
+            RedisErrors errors) {
         this.options = options;
         this.namespace = namespace;
         this.timeouts = timeouts;
-        this.faults = faults;
+        this.errors = errors;
         ownLine = Pattern.compile("^id=(\\d+) .*\\bname=" + Pattern.quote(name) + " ", Pattern.MULTILINE);
     }
 
     @Override
-    public void greet(StatefulRedisConnection<byte[], byte[]> connection)
+    public void initialize(StatefulRedisConnection<byte[], byte[]> connection)
             throws IOException, ExecutionException, TimeoutException, InterruptedException {
         RedisAsyncCommands<byte[], byte[]> commands = connection.async();
         checkSettings(commands);
         checkOwner(commands);
-        endOthers(commands);
+        killOtherClients(commands);
     }
 
     private void checkSettings(RedisAsyncCommands<byte[], byte[]> commands)
@@ -69,28 +69,28 @@ final class RedisHandshake implements RedisLink.Greeting {
             if (!RedisErrors.isReply(e)) {
                 throw e;
             }
-            LOG.warn(
+            log.warn(
                     "Value store {} does not permit CONFIG GET, cannot verify its persistence: maxmemory-policy must be noeviction and appendonly must be yes",
                     options.address());
             return;
         }
         String evicts = settings.getOrDefault(POLICY, NO_EVICTION);
         if (!evicts.equals(NO_EVICTION)) {
-            throw faults
+            throw errors
                     .fault("may evict values when its memory is full: set its maxmemory-policy to noeviction, it is "
                             + evicts);
         }
         if (settings.size() < 3) {
-            LOG.warn(
+            log.warn(
                     "Value store {} does not report all of maxmemory-policy, appendonly and appendfsync, cannot verify its persistence",
                     options.address());
         } else if (!"yes".equals(settings.get(APPEND_ONLY))) {
             // Redis snapshots can be an hour apart, and values written since then are no longer in the Raft log.
-            LOG.warn(
+            log.warn(
                     "Value store {} has no append-only file and loses the values written since its last snapshot when it stops: set appendonly to yes",
                     options.address());
         } else if ("no".equals(settings.get(APPEND_FORCE))) {
-            LOG.warn(
+            log.warn(
                     "Value store {} does not fsync and can lose the last 30 seconds of values when its machine fails: set appendfsync to always, or to everysec to lose at most one second",
                     options.address());
         }
@@ -110,7 +110,7 @@ final class RedisHandshake implements RedisLink.Greeting {
             owner = timeouts.await(commands.get(key));
         }
         if (!Arrays.equals(owner, own)) {
-            throw faults.fault("already has values of another data directory under prefix " + namespace
+            throw errors.fault("already has values of another data directory under prefix " + namespace
                     + ": use a separate server or database in --value-store, and an empty data directory");
         }
     }
@@ -119,7 +119,7 @@ final class RedisHandshake implements RedisLink.Greeting {
      * Kills this member's earlier write connections. A stalled server could otherwise execute their commands after
      * those of this connection, and a late delete would remove a value that has been put again.
      */
-    private void endOthers(RedisAsyncCommands<byte[], byte[]> commands)
+    private void killOtherClients(RedisAsyncCommands<byte[], byte[]> commands)
             throws ExecutionException, TimeoutException, InterruptedException {
         try {
             long self = timeouts.await(commands.clientId());
@@ -134,7 +134,7 @@ final class RedisHandshake implements RedisLink.Greeting {
                 }
             }
             if (!listed) {
-                LOG.warn(
+                log.warn(
                         "Value store {} does not list this connection, probably because of a proxy: commands sent before a disconnect may still run later",
                         options.address());
             }
@@ -142,7 +142,7 @@ final class RedisHandshake implements RedisLink.Greeting {
             if (!RedisErrors.isReply(e)) {
                 throw e;
             }
-            LOG.warn(
+            log.warn(
                     "Value store {} does not permit CLIENT ID, LIST and KILL: commands sent before a disconnect may still run later",
                     options.address());
         }

@@ -26,19 +26,19 @@ final class RedisLink implements AutoCloseable {
 
     /** Prepares a new connection. */
     @FunctionalInterface
-    interface Greeting {
-        void greet(StatefulRedisConnection<byte[], byte[]> connection)
+    interface Initializer {
+        void initialize(StatefulRedisConnection<byte[], byte[]> connection)
                 throws IOException, ExecutionException, TimeoutException, InterruptedException;
     }
 
     private final RedisClient client;
     private final RedisURI uri;
-    private final Greeting greeting;
+    private final Initializer initializer;
     private final RedisTimeouts timeouts;
-    private final RedisErrors faults;
+    private final RedisErrors errors;
     private final ValueMetrics metrics;
     private final LongSupplier nanoTime;
-    private final Runnable otherServer;
+    private final Runnable onFailover;
     private @Nullable StatefulRedisConnection<byte[], byte[]> connection;
     private @Nullable IOException lastFault;
     private long lastFaultNanos;
@@ -47,19 +47,19 @@ final class RedisLink implements AutoCloseable {
     /**
      * Creates the link without connecting.
      *
-     * @param otherServer called when the address seems to belong to another server after a failover, so that all
+     * @param onFailover called when the address seems to belong to another server after a failover, so that all
      *         connections must be reopened
      */
-    RedisLink(RedisClient client, RedisURI uri, Greeting greeting, RedisTimeouts timeouts, RedisErrors faults,
-            ValueMetrics metrics, LongSupplier nanoTime, Runnable otherServer) {
+    RedisLink(RedisClient client, RedisURI uri, Initializer initializer, RedisTimeouts timeouts, RedisErrors errors,
+            ValueMetrics metrics, LongSupplier nanoTime, Runnable onFailover) {
         this.client = client;
         this.uri = uri;
-        this.greeting = greeting;
+        this.initializer = initializer;
         this.timeouts = timeouts;
-        this.faults = faults;
+        this.errors = errors;
         this.metrics = metrics;
         this.nanoTime = nanoTime;
-        this.otherServer = otherServer;
+        this.onFailover = onFailover;
     }
 
     /** Opens the connection if there is none. */
@@ -81,22 +81,22 @@ final class RedisLink implements AutoCloseable {
             metrics.answered(nanoTime.getAsLong() - start);
         } catch (InterruptedException e) {
             commands.forEach(AsyncCommand::cancel);
-            throw faults.interrupted();
+            throw errors.interrupted();
         } catch (ExecutionException | TimeoutException | RedisException e) {
             metrics.failed();
             if (e instanceof TimeoutException || !used.isOpen()) {
                 // Drop the connection, so that its in-flight commands are not executed after later ones.
                 drop(used);
-            } else if (RedisErrors.isOfAnotherServer(e)) {
-                otherServer.run();
+            } else if (RedisErrors.suggestsFailover(e)) {
+                onFailover.run();
             }
-            throw faults.of(e);
+            throw errors.of(e);
         }
     }
 
     private synchronized StatefulRedisConnection<byte[], byte[]> connection() throws IOException {
         if (closed) {
-            throw faults.fault("is not used any more: the store is shutting down");
+            throw errors.fault("is not used any more: the store is shutting down");
         }
         StatefulRedisConnection<byte[], byte[]> open = connection;
         if (open != null && open.isOpen()) {
@@ -132,13 +132,13 @@ final class RedisLink implements AutoCloseable {
         try {
             StatefulRedisConnection<byte[], byte[]> opened = opening.get(timeouts.connect().toNanos(),
                     TimeUnit.NANOSECONDS);
-            greeting.greet(opened);
+            initializer.initialize(opened);
             greeted = true;
             return opened;
         } catch (InterruptedException e) {
-            throw faults.interrupted();
+            throw errors.interrupted();
         } catch (ExecutionException | TimeoutException | RedisException e) {
-            throw faults.of(e);
+            throw errors.of(e);
         } finally {
             if (!greeted) {
                 // The connection attempt may still succeed; close the connection then.

@@ -12,7 +12,7 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
  * server that rejects the login can close the connection before the library notices that it is connected, and its
  * error message would be lost.
  */
-final class RedisLogin implements RedisLink.Greeting {
+final class RedisLogin implements RedisLink.Initializer {
 
     private final ValueStoreOptions options;
     private final byte[] name;
@@ -26,7 +26,7 @@ final class RedisLogin implements RedisLink.Greeting {
     }
 
     @Override
-    public void greet(StatefulRedisConnection<byte[], byte[]> connection)
+    public void initialize(StatefulRedisConnection<byte[], byte[]> connection)
             throws ExecutionException, TimeoutException, InterruptedException {
         RedisAsyncCommands<byte[], byte[]> commands = connection.async();
         if (!options.user().isEmpty()) {

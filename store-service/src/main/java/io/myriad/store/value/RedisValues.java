@@ -73,7 +73,7 @@ public final class RedisValues implements ExternalValues {
     private static final Duration SHUTDOWN = Duration.ofSeconds(2);
 
     private final byte[] prefix;
-    private final RedisErrors faults;
+    private final RedisErrors errors;
     private final ValueMetrics metrics;
     private final ClientResources resources;
     private final RedisClient client;
@@ -120,7 +120,7 @@ public final class RedisValues implements ExternalValues {
     private RedisValues(ValueStoreOptions options, ValueNamespace namespace, ValueMetrics metrics,
             RedisTimeouts timeouts, LongSupplier nanoTime) {
         this.metrics = metrics;
-        faults = new RedisErrors(options);
+        errors = new RedisErrors(options);
         prefix = ByteBuffer.allocate(PREFIX_BYTES).put(PREFIX).putLong(namespace.prefix().getMostSignificantBits())
                 .putLong(namespace.prefix().getLeastSignificantBits()).array();
         // Use the JVM's resolver, which resolves the name again for each connection (see DnsCacheTtl). The library's
@@ -132,14 +132,14 @@ public final class RedisValues implements ExternalValues {
         String name = "myriad-values-" + namespace;
         String writerName = name + "-writer";
         RedisLogin writerLogin = new RedisLogin(options, writerName, timeouts);
-        RedisHandshake greeting = new RedisHandshake(options, namespace, writerName, timeouts, faults);
+        RedisHandshake initializer = new RedisHandshake(options, namespace, writerName, timeouts, errors);
         writer = new RedisLink(client, uri(options, timeouts), connection -> {
-            writerLogin.greet(connection);
-            greeting.greet(connection);
+            writerLogin.initialize(connection);
+            initializer.initialize(connection);
             checkNewest(connection, timeouts);
-        }, timeouts, faults, metrics, nanoTime, this::disconnect);
+        }, timeouts, errors, metrics, nanoTime, this::disconnect);
         reader = new RedisLink(client, uri(options, timeouts), new RedisLogin(options, name + "-reader", timeouts),
-                timeouts, faults, metrics, nanoTime, this::disconnect);
+                timeouts, errors, metrics, nanoTime, this::disconnect);
     }
 
     private void checkNewest(StatefulRedisConnection<byte[], byte[]> connection, RedisTimeouts timeouts)
@@ -149,7 +149,7 @@ public final class RedisValues implements ExternalValues {
             newest = null;
             lost.set(true);
             metrics.failed();
-            throw faults
+            throw errors
                     .fault("lost acknowledged values, possibly in a failover: values in memory will be"
                             + " written again; set min-replicas-to-write to limit such losses");
         }
@@ -276,7 +276,7 @@ public final class RedisValues implements ExternalValues {
         if (value.length < CHECKSUM_BYTES
                 || ByteBuffer.wrap(value).getInt() != checksum(modRevision, subRevision, value, CHECKSUM_BYTES)) {
             metrics.failed();
-            throw faults.fault("returned an unexpected value for key "
+            throw errors.fault("returned an unexpected value for key "
                     + HexFormat.of().formatHex(key(modRevision, subRevision)) + ": its data is corrupt, or another"
                     + " program writes to its database");
         }

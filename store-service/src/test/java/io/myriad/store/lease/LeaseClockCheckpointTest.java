@@ -32,7 +32,7 @@ final class LeaseClockCheckpointTest {
     void longLeasesOnceAnInterval() {
         table.grant(1, 1000);
         table.grant(2, 300);
-        clock.lead(table.all(), TERM, 0);
+        clock.promote(table.all(), TERM, 0);
         clock.granted(3, 700, 100 * SECOND);
         assertThat(due(299)).isEmpty();
         assertThat(due(300)).containsExactly(new RemainingTime(1, 700));
@@ -46,14 +46,14 @@ final class LeaseClockCheckpointTest {
 
     @Test
     void secondsAreRoundedUp() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         clock.granted(1, 1000, SECOND / 2);
         assertThat(due(301)).containsExactly(new RemainingTime(1, 700));
     }
 
     @Test
     void notOfWhatRanOutOrIsGone() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         clock.granted(1, 400, 0);
         clock.granted(2, 400, 0);
         clock.revoked(2);
@@ -62,7 +62,7 @@ final class LeaseClockCheckpointTest {
 
     @Test
     void aLeaseThatWasJustRenewedHasItsTurnLater() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         clock.granted(1, 1000, 0);
         assertThat(clock.renew(1, 0, 300 * SECOND)).isInstanceOf(Renewal.Renewed.class);
         assertThat(due(300)).as("it has its whole time, which is what another leader gives it").isEmpty();
@@ -71,7 +71,7 @@ final class LeaseClockCheckpointTest {
 
     @Test
     void noMoreThanTheLimitAtOnce() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         for (long id = 1; id <= 25; id++) {
             clock.granted(id, 1000, 0);
         }
@@ -84,7 +84,7 @@ final class LeaseClockCheckpointTest {
     void aNewLeaderGivesALeaseWhatWasWrittenDown() {
         table.grant(1, 1000);
         table.checkpoint(new RemainingTime(1, 350));
-        clock.lead(table.all(), TERM, 0);
+        clock.promote(table.all(), TERM, 0);
         assertThat(clock.remainingSeconds(1, 0)).isEqualTo(350);
         assertThat(due(300)).containsExactly(new RemainingTime(1, 50));
         assertThat(clock.expired(349 * SECOND, 10, SECOND)).isEmpty();
@@ -96,7 +96,7 @@ final class LeaseClockCheckpointTest {
         table.grant(1, 1000);
         table.checkpoint(new RemainingTime(1, 700));
         LeaseClock without = new LeaseClock();
-        without.lead(table.all(), TERM, 0);
+        without.promote(table.all(), TERM, 0);
         without.granted(2, 1000, 0);
         assertThat(without.remainingSeconds(1, 0)).isEqualTo(700);
         assertThat(without.dueCheckpoint(699 * SECOND, 10).leases()).isEmpty();
@@ -106,7 +106,7 @@ final class LeaseClockCheckpointTest {
 
     @Test
     void aRenewalHasToTakeBackWhatWasWrittenDown() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         clock.granted(1, 1000, 0);
         assertThat(due(300)).hasSize(1);
         Renewal.Checkpointed first = checkpointed(clock.renew(1, 0, 400 * SECOND));
@@ -119,7 +119,7 @@ final class LeaseClockCheckpointTest {
 
     @Test
     void whatWasWrittenDownMeanwhileIsNotTakenBack() {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         clock.granted(1, 1000, 0);
         assertThat(due(300)).hasSize(1);
         Renewal.Checkpointed first = checkpointed(clock.renew(1, 0, 500 * SECOND));
@@ -131,13 +131,13 @@ final class LeaseClockCheckpointTest {
     @Test
     void aLeaderOfALaterTermHasOtherCheckpoints() {
         table.grant(1, 1000);
-        clock.lead(table.all(), TERM - 1, 0);
+        clock.promote(table.all(), TERM - 1, 0);
         assertThat(clock.dueCheckpoint(INTERVAL, 10).leases()).hasSize(1);
         Renewal.Checkpointed before = checkpointed(clock.renew(1, 0, INTERVAL));
-        clock.follow();
+        clock.demote();
         assertThat(clock.dueCheckpoint(2 * INTERVAL, 10).leases()).isEmpty();
         table.checkpoint(new RemainingTime(1, 700));
-        clock.lead(table.all(), TERM, INTERVAL);
+        clock.promote(table.all(), TERM, INTERVAL);
         Renewal.Checkpointed after = checkpointed(clock.renew(1, before.checkpoint(), INTERVAL));
         assertThat(after.checkpoint()).isNotEqualTo(before.checkpoint());
         assertThat(after.term()).isEqualTo(TERM);

@@ -82,7 +82,7 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
         long[] saved = new long[2];
         store.publish();
         store.view().forEachVersion(version -> {
-            saved[0] += version.isWhole() ? 0 : version.saving();
+            saved[0] += version.isResident() ? 0 : version.savedBytes();
             saved[1] += version.size();
         });
         assertThat(store.savedBytes()).isEqualTo(saved[0]);
@@ -103,7 +103,7 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
 
     private static int inMemory(MvccStore store, String prefix) {
         int[] count = new int[1];
-        store.view().forEachNewest(version -> count[0] += version.isWhole()
+        store.view().forEachNewest(version -> count[0] += version.isResident()
                 && new String(version.key(), StandardCharsets.UTF_8).startsWith(prefix) ? 1 : 0);
         return count[0];
     }
@@ -225,7 +225,7 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
         evict(store);
         StoreView old = store.view();
         KeyVersion version = old.get(bytes("key"));
-        assertThat(version.isWhole()).isFalse();
+        assertThat(version.isResident()).isFalse();
         put(store, "key", 100);
         store.compact(store.latest().revision());
         store.removeCompacted(10);

@@ -26,7 +26,7 @@ final class FileDiskTest {
             disk.write(ByteBuffer.wrap(content), 7);
             long rested = disk.restedNanos();
             assertThat(rested).isPositive();
-            disk.hurry(true);
+            disk.unthrottle(true);
             disk.write(ByteBuffer.wrap(content), 7L + BYTES);
             disk.force();
             assertThat(disk.restedNanos()).isEqualTo(rested);
@@ -35,7 +35,7 @@ final class FileDiskTest {
                 disk.read(read, offset);
                 assertThat(read.array()).isEqualTo(content);
             }
-            disk.hurry(false);
+            disk.unthrottle(false);
             disk.truncate(4096);
             assertThat(disk.size()).isEqualTo(4096);
         }

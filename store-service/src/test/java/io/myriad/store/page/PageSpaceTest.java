@@ -79,7 +79,7 @@ final class PageSpaceTest {
             used.add(new Run(start, length));
         } else {
             Run run = used.remove(random.nextInt(used.size()));
-            space.giveUp(run.start, run.length);
+            space.deallocate(run.start, run.length);
         }
     }
 

@@ -161,8 +161,8 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             PathElement element = new PathElement.Name(name);
             try {
                 parts.put(element, compare(MergeRules.fieldShape(shape, name), before, after));
-            } catch (UntypedException failure) {
-                throw failure.below(element);
+            } catch (UntypedException e) {
+                throw e.below(element);
             }
         }
     }
@@ -177,8 +177,8 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             try {
                 parts.put(item, compareItem(list.element(), old.getOrDefault(item, List.of()),
                         now.getOrDefault(item, List.of())));
-            } catch (UntypedException failure) {
-                throw failure.below(item);
+            } catch (UntypedException e) {
+                throw e.below(item);
             }
         }
     }

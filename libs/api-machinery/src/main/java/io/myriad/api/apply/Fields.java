@@ -45,8 +45,8 @@ final class Fields {
         PathElement element = new PathElement.Name(name);
         try {
             builder.add(element, member, below(fieldShape, value));
-        } catch (UntypedException failure) {
-            throw failure.below(element);
+        } catch (UntypedException e) {
+            throw e.below(element);
         }
     }
 
@@ -144,8 +144,8 @@ final class Fields {
             }
             try {
                 check(MergeRules.fieldShape(shape, field.getKey()), field.getValue());
-            } catch (UntypedException failure) {
-                throw failure.below(element);
+            } catch (UntypedException e) {
+                throw e.below(element);
             }
         }
     }
@@ -163,8 +163,8 @@ final class Fields {
             }
             try {
                 check(list.element(), value.get(i));
-            } catch (UntypedException failure) {
-                throw failure.below(item);
+            } catch (UntypedException e) {
+                throw e.below(item);
             }
         }
     }

@@ -96,8 +96,8 @@ public final class ManagedFields {
         try {
             Managers.decode(object.path("metadata").get(FIELD), false);
             return null;
-        } catch (IllegalArgumentException invalid) {
-            return String.valueOf(invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -112,8 +112,8 @@ public final class ManagedFields {
      * @param writer the field manager of the request
      * @param versions converts objects to other versions of the kind
      */
-    public static void update(@Nullable ObjectNode live, ObjectNode object, ObjectType type, Writer writer,
-            Versions versions) {
+    public static void update(@Nullable ObjectNode live, ObjectNode object, ObjectType type, FieldManager writer,
+            VersionConverter versions) {
         JsonNode stored = live == null ? null : live.path("metadata").get(FIELD);
         Managers managers = managersOf(stored, object, writer);
         if (!(object.get("metadata") instanceof ObjectNode metadata)) {
@@ -127,7 +127,7 @@ public final class ManagedFields {
         try {
             track(managers, withoutManagedFields(live, type), object, type, writer, versions);
             set(object, managers);
-        } catch (UntypedException cannotBeTracked) {
+        } catch (UntypedException e) {
             // A failure to track ownership must not fail the write: keep the old entries.
             if (stored != null) {
                 metadata.set(FIELD, stored);
@@ -135,7 +135,7 @@ public final class ManagedFields {
         }
     }
 
-    private static Managers managersOf(@Nullable JsonNode stored, ObjectNode object, Writer writer) {
+    private static Managers managersOf(@Nullable JsonNode stored, ObjectNode object, FieldManager writer) {
         JsonNode sent = object.path("metadata").get(FIELD);
         if (writer.subresource().isEmpty() && sent != null && !sent.isNull()) {
             if (sent.isEmpty() || sent.size() == 1 && sent.get(0).isEmpty()) {
@@ -152,14 +152,14 @@ public final class ManagedFields {
     static Managers decodeOrEmpty(@Nullable JsonNode entries, boolean stored) {
         try {
             return Managers.decode(entries, stored);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return new Managers();
         }
     }
 
     /** Makes the writer the owner of the fields that differ between {@code live} and {@code object}. */
-    static void track(Managers managers, ObjectNode live, ObjectNode object, ObjectType type, Writer writer,
-            Versions versions) {
+    static void track(Managers managers, ObjectNode live, ObjectNode object, ObjectType type, FieldManager writer,
+            VersionConverter versions) {
         String apiVersion = writer.apiVersion();
         Ownership ownership = new Ownership(managers, writer, versions);
         Ownership.Versioned before = new Ownership.Versioned(live, type, apiVersion);

@@ -26,12 +26,12 @@ final class Managers {
      * the API version.
      */
     record Id(String manager, boolean applied, String apiVersion, String subresource) {
-        static Id updater(Writer writer) {
+        static Id updater(FieldManager writer) {
             return new Id(writer.manager().isEmpty() ? "unknown" : writer.manager(), false, writer.apiVersion(),
                     writer.subresource());
         }
 
-        static Id applier(Writer writer) {
+        static Id applier(FieldManager writer) {
             return new Id(writer.manager().isEmpty() ? "unknown" : writer.manager(), true, "", writer.subresource());
         }
 

@@ -24,10 +24,10 @@ final class Ownership {
     record Versioned(ObjectNode object, ObjectType type, String apiVersion) {}
 
     private final Managers managers;
-    private final Writer writer;
-    private final Versions versions;
+    private final FieldManager writer;
+    private final VersionConverter versions;
 
-    Ownership(Managers managers, Writer writer, Versions versions) {
+    Ownership(Managers managers, FieldManager writer, VersionConverter versions) {
         this.managers = managers;
         this.writer = writer;
         this.versions = versions;
@@ -102,7 +102,7 @@ final class Ownership {
         if (object.apiVersion.equals(apiVersion)) {
             return object;
         }
-        Versions.Versioned converted = versions.convert(object.object, apiVersion);
+        VersionConverter.Versioned converted = versions.convert(object.object, apiVersion);
         return converted == null
                 ? null
                 : new Versioned(CanonicalForm.of(converted.object(), converted.type()), converted.type(), apiVersion);

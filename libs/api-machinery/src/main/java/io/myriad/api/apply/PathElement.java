@@ -58,7 +58,7 @@ sealed interface PathElement extends Comparable<PathElement> {
     record Index(int index) implements PathElement {}
 
     /** Cache for the path elements that contain JSON. */
-    RecentSteps RECENT = new RecentSteps();
+    PathElementCache RECENT = new PathElementCache();
 
     private static JsonNode canonical(JsonNode value) {
         return value.isNumber() && value.canConvertToExactIntegral() && value.canConvertToLong()
@@ -87,8 +87,8 @@ sealed interface PathElement extends Comparable<PathElement> {
         JsonNode content;
         try {
             content = JsonMapper.shared().readTree(text.substring(2));
-        } catch (JacksonException malformed) {
-            throw new IllegalArgumentException("not a path element: " + text, malformed);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("not a path element: " + text, e);
         }
         if (text.charAt(0) == 'v') {
             if (content.isMissingNode()) {

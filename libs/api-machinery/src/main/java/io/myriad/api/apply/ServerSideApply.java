@@ -51,22 +51,22 @@ public final class ServerSideApply {
      *         for each conflicting field if {@code force} is false
      */
     public static ObjectNode apply(@Nullable ObjectNode live, ObjectNode configuration, GroupVersionKind kind,
-            ObjectType type, Writer writer, boolean force, Versions versions) {
+            ObjectType type, FieldManager writer, boolean force, VersionConverter versions) {
         check(configuration, kind, type);
         Request request = new Request(live, configuration, type, writer, versions);
         ObjectNode result;
         try {
             result = request.run(force);
-        } catch (Ownership.Conflicts conflicts) {
+        } catch (Ownership.Conflicts e) {
             Map<Managers.Id, FieldSet> remaining = writer.manager().equals(KUBECTL) && live != null
-                    ? without(conflicts.fields(), lastAppliedFields(live, type, writer.apiVersion()))
-                    : conflicts.fields();
+                    ? without(e.fields(), lastAppliedFields(live, type, writer.apiVersion()))
+                    : e.fields();
             if (!remaining.isEmpty()) {
                 throw conflict(remaining);
             }
             result = request.run(true);
-        } catch (UntypedException failure) {
-            throw new StatusException(Status.badRequest("failed to merge config: " + failure.getMessage()));
+        } catch (UntypedException e) {
+            throw new StatusException(Status.badRequest("failed to merge config: " + e.getMessage()));
         }
         if (writer.manager().equals(KUBECTL)) {
             updateLastApplied(result, configuration);
@@ -87,16 +87,16 @@ public final class ServerSideApply {
         }
         try {
             Fields.check(configuration, type);
-        } catch (UntypedException failure) {
+        } catch (UntypedException e) {
             throw new StatusException(Status.badRequest("failed to create typed patch object ("
                     + metadata.path("namespace").asString("") + "/" + metadata.path("name").asString("") + "; "
-                    + apiVersion + ", Kind=" + kind.kind() + "): " + failure.getMessage()));
+                    + apiVersion + ", Kind=" + kind.kind() + "): " + e.getMessage()));
         }
     }
 
     /** An apply request, which may be retried with force. */
-    private record Request(@Nullable ObjectNode stored, ObjectNode configuration, ObjectType type, Writer writer,
-            Versions versions) {
+    private record Request(@Nullable ObjectNode stored, ObjectNode configuration, ObjectType type, FieldManager writer,
+            VersionConverter versions) {
 
         ObjectNode run(boolean force) {
             ObjectNode live = ManagedFields.withoutManagedFields(stored, type);
@@ -190,7 +190,7 @@ public final class ServerSideApply {
             Comparison comparison = Comparison.of(lastApplied, ManagedFields.withoutManagedFields(live, type), type);
             return Fields.of(lastApplied, type).difference(comparison.modified()).difference(comparison.added())
                     .difference(comparison.removed());
-        } catch (JacksonException | UntypedException unusable) {
+        } catch (JacksonException | UntypedException e) {
             return FieldSet.EMPTY;
         }
     }

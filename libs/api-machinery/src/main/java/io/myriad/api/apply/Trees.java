@@ -64,8 +64,8 @@ final class Trees {
             String name = field.getKey();
             try {
                 result.set(name, merge(MergeRules.fieldShape(shape, name), result.get(name), field.getValue()));
-            } catch (UntypedException failure) {
-                throw failure.below(new PathElement.Name(name));
+            } catch (UntypedException e) {
+                throw e.below(new PathElement.Name(name));
             }
         }
         return result;

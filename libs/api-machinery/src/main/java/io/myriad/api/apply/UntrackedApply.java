@@ -25,9 +25,9 @@ public final class UntrackedApply {
     public static ObjectNode merge(ObjectNode object, ObjectNode configuration, ObjectType type) {
         try {
             Fields.check(configuration, type);
-        } catch (UntypedException unfit) {
+        } catch (UntypedException e) {
             throw new IllegalArgumentException(
-                    "failed to convert patch object to typed object: " + unfit.getMessage(), unfit);
+                    "failed to convert patch object to typed object: " + e.getMessage(), e);
         }
         List<String> atomic = new ArrayList<>();
         findAtomic(new Shape.Structure(type), configuration, "", atomic);
@@ -37,8 +37,8 @@ public final class UntrackedApply {
         }
         try {
             return Trees.merge(object, configuration, type);
-        } catch (UntypedException unfit) {
-            throw new IllegalArgumentException("failed to merge patch: " + unfit.getMessage(), unfit);
+        } catch (UntypedException e) {
+            throw new IllegalArgumentException("failed to merge patch: " + e.getMessage(), e);
         }
     }
 

@@ -26,7 +26,7 @@ public final class FieldMask {
         /** Whether the whole value is kept. Otherwise the other fields select parts of it. */
         private boolean whole;
         private @Nullable Kept[] fields = {};
-        private byte[] beginning = {};
+        private byte[] prefix = {};
 
         private Kept field(int number) {
             if (number >= fields.length) {
@@ -67,18 +67,18 @@ public final class FieldMask {
                 int start = out.size() + LENGTH_BYTES;
                 out.reserve(LENGTH_BYTES);
                 out.size(start);
-                if (kept.beginning.length == 0) {
+                if (kept.prefix.length == 0) {
                     kept.copy(data, wire.offset(), wire.length(), out);
                 } else {
-                    out.write(data, wire.offset(), kept.begins(data, wire) ? kept.beginning.length : wire.length());
+                    out.write(data, wire.offset(), kept.begins(data, wire) ? kept.prefix.length : wire.length());
                 }
                 writeLength(out.size() - start, out.array(), start - LENGTH_BYTES);
             }
         }
 
         private boolean begins(byte[] data, WireReader text) {
-            return text.length() >= beginning.length && Arrays.equals(beginning, 0, beginning.length, data,
-                    text.offset(), text.offset() + beginning.length);
+            return text.length() >= prefix.length && Arrays.equals(prefix, 0, prefix.length, data,
+                    text.offset(), text.offset() + prefix.length);
         }
 
         private static void writeLength(int length, byte[] into, int offset) {
@@ -94,17 +94,17 @@ public final class FieldMask {
      * @param type the type of the objects
      * @param paths dot-separated paths of the fields to keep, with all their children, such as
      *         {@code spec.containers.image}
-     * @param beginnings prefixes by path of a string field; a value that starts with the prefix is truncated to it
+     * @param prefixes prefixes by path of a string field; a value that starts with the prefix is truncated to it
      * @throws IllegalArgumentException if a field does not exist
      */
-    public FieldMask(ObjectType type, List<String> paths, Map<String, String> beginnings) {
+    public FieldMask(ObjectType type, List<String> paths, Map<String, String> prefixes) {
         for (String path : paths) {
             kept(type, path).whole = true;
         }
-        beginnings.forEach((path, beginning) -> {
+        prefixes.forEach((path, prefix) -> {
             Kept text = kept(type, path);
             text.whole = false;
-            text.beginning = beginning.getBytes(StandardCharsets.UTF_8);
+            text.prefix = prefix.getBytes(StandardCharsets.UTF_8);
         });
     }
 

@@ -79,28 +79,29 @@ public final class Heartbeat {
      * @return the message to store, without a resourceVersion; null if the patch changes other fields, or nothing
      */
     public byte @Nullable [] apply(byte[] stored, ObjectNode patch, String manager, String apiVersion, Instant now) {
-        if (patch.size() != 1 || !(patch.get(STATUS) instanceof ObjectNode said)
-                || !(said.get(CONDITIONS) instanceof ArrayNode beats) || !isKnown(stored, said)) {
+        if (patch.size() != 1 || !(patch.get(STATUS) instanceof ObjectNode patched)
+                || !(patched.get(CONDITIONS) instanceof ArrayNode patchedConditions)
+                || !leavesOtherFieldsUnchanged(stored, patched)) {
             return null;
         }
         byte[] renewed = stored.clone();
-        List<String> types = renewTimes(renewed, beats, said.get(ORDER));
+        List<String> types = renewTimes(renewed, patchedConditions, patched.get(ORDER));
         return !types.isEmpty() && renewManager(renewed, types, manager, apiVersion, now)
                 ? ResourceVersionSplice.protobuf(renewed, 0, renewed.length, 0)
                 : null;
     }
 
     /** Whether the patch leaves all status fields other than the conditions unchanged. */
-    private boolean isKnown(byte[] stored, ObjectNode patch) {
+    private boolean leavesOtherFieldsUnchanged(byte[] stored, ObjectNode patch) {
         ObjectView object = ObjectView.of(stored, type).at(STATUS);
-        for (Map.Entry<String, JsonNode> said : patch.properties()) {
-            String name = said.getKey();
+        for (Map.Entry<String, JsonNode> patched : patch.properties()) {
+            String name = patched.getKey();
             Field field = status.field(name);
             String key = field == null ? null : field.patchMergeKey();
             if (!name.equals(CONDITIONS) && !name.equals(ORDER)
                     && !(key == null
-                            ? object.at(name).tree().equals(said.getValue())
-                            : isPart(said.getValue(), object.at(name).tree(), key))) {
+                            ? object.at(name).tree().equals(patched.getValue())
+                            : isAlreadyMerged(patched.getValue(), object.at(name).tree(), key))) {
                 return false;
             }
         }
@@ -111,7 +112,7 @@ public final class Heartbeat {
      * Whether merging elements into a list leaves it unchanged. A list with duplicate merge keys would change, because
      * the duplicates are merged.
      */
-    private static boolean isPart(JsonNode elements, JsonNode list, String key) {
+    private static boolean isAlreadyMerged(JsonNode elements, JsonNode list, String key) {
         if (!areUnique(list, key)) {
             return false;
         }
@@ -137,12 +138,13 @@ public final class Heartbeat {
      * @param order the patch's {@code $setElementOrder} for the conditions, or null
      * @return the types of the conditions whose time has changed; empty if the patch also changes anything else
      */
-    private List<String> renewTimes(byte[] object, ArrayNode beats, @Nullable JsonNode order) {
+    private List<String> renewTimes(byte[] object, ArrayNode patchedConditions, @Nullable JsonNode order) {
         Map<String, JsonNode> byType = new LinkedHashMap<>();
-        beats.forEach(beat -> byType.put(beat.path(TYPE).stringValue(""), beat));
-        List<String> renewed = new ArrayList<>(beats.size());
-        ArrayNode types = beats.arrayNode();
-        List<String> met = new ArrayList<>(beats.size());
+        patchedConditions
+                .forEach(patchedCondition -> byType.put(patchedCondition.path(TYPE).stringValue(""), patchedCondition));
+        List<String> renewed = new ArrayList<>(patchedConditions.size());
+        ArrayNode types = patchedConditions.arrayNode();
+        List<String> met = new ArrayList<>(patchedConditions.size());
         long place = WireReader.find(object, 0, object.length, path[0]);
         WireReader wire = new WireReader(object, place < 0 ? 0 : (int) (place >>> 32), place < 0 ? 0 : (int) place);
         while (wire.next()) {
@@ -152,14 +154,14 @@ public final class Heartbeat {
             ObjectView before = new WireView(object, wire.offset(), wire.length(), condition);
             String name = before.at(TYPE).text();
             types.addObject().put(TYPE, name);
-            JsonNode beat = byType.get(name);
-            if (beat == null) {
+            JsonNode patchedCondition = byType.get(name);
+            if (patchedCondition == null) {
                 continue;
             }
             met.add(name);
             long old = WireReader.find(object, wire.offset(), wire.length(), time);
-            TimeMessage now = time(beat);
-            if (old < 0 || now == null || !isOnlyBeat(beat, before)) {
+            TimeMessage now = time(patchedCondition);
+            if (old < 0 || now == null || !changesOnlyHeartbeat(patchedCondition, before)) {
                 return List.of();
             }
             if (!now.equals(TimeMessage.read(object, (int) (old >>> 32), (int) old))) {
@@ -170,21 +172,21 @@ public final class Heartbeat {
             }
         }
         // A patch reorders the list, so its order must match the stored one.
-        boolean stay = met.size() == beats.size() && met.equals(List.copyOf(byType.keySet()))
+        boolean stay = met.size() == patchedConditions.size() && met.equals(List.copyOf(byType.keySet()))
                 && (order == null || order.equals(types)) && areUnique(types, TYPE);
         return stay ? renewed : List.of();
     }
 
-    private static @Nullable TimeMessage time(JsonNode beat) {
+    private static @Nullable TimeMessage time(JsonNode patchedCondition) {
         try {
-            return new TimeMessage(Timestamps.parse(beat.path(TIME).stringValue("")).getEpochSecond(), 0);
-        } catch (DateTimeException wrong) {
+            return new TimeMessage(Timestamps.parse(patchedCondition.path(TIME).stringValue("")).getEpochSecond(), 0);
+        } catch (DateTimeException e) {
             return null; // The full patch path reports the error.
         }
     }
 
-    private static boolean isOnlyBeat(JsonNode beat, ObjectView before) {
-        for (Map.Entry<String, JsonNode> field : beat.properties()) {
+    private static boolean changesOnlyHeartbeat(JsonNode patchedCondition, ObjectView before) {
+        for (Map.Entry<String, JsonNode> field : patchedCondition.properties()) {
             if (!field.getKey().equals(TIME) && !before.at(field.getKey()).tree().equals(field.getValue())) {
                 return false;
             }

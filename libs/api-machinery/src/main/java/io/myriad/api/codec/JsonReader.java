@@ -75,8 +75,8 @@ public final class JsonReader {
         }
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), JsonText.repaired(json))) {
             return new JsonReader(parser, false).read(type);
-        } catch (JacksonException failure) {
-            throw new StatusException(Status.badRequest("json parse error: " + failure.getOriginalMessage()));
+        } catch (JacksonException e) {
+            throw new StatusException(Status.badRequest("json parse error: " + e.getOriginalMessage()));
         }
     }
 
@@ -86,8 +86,8 @@ public final class JsonReader {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             parser.nextToken();
             return new JsonReader(parser, false).readUntyped(false);
-        } catch (JacksonException failure) {
-            throw new MalformedException("invalid JSON: " + failure.getOriginalMessage());
+        } catch (JacksonException e) {
+            throw new MalformedException("invalid JSON: " + e.getOriginalMessage());
         }
     }
 
@@ -112,8 +112,8 @@ public final class JsonReader {
     private static Parsed read(ObjectNode tree, ObjectType type, boolean converting) {
         try (JsonParser parser = new TreeTraversingParser(tree, ObjectReadContext.empty())) {
             return new JsonReader(parser, converting).read(type);
-        } catch (JacksonException failure) {
-            throw new StatusException(Status.badRequest("json parse error: " + failure.getOriginalMessage()));
+        } catch (JacksonException e) {
+            throw new StatusException(Status.badRequest("json parse error: " + e.getOriginalMessage()));
         }
     }
 
@@ -263,8 +263,8 @@ public final class JsonReader {
     private @Nullable JsonNode canonical(ObjectType.Form form, String text) {
         try {
             return SpecialForms.canonical(form, text);
-        } catch (DateTimeException | IllegalArgumentException wrong) {
-            throw failure(String.valueOf(wrong.getMessage()));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw failure(String.valueOf(e.getMessage()));
         }
     }
 
@@ -389,7 +389,7 @@ public final class JsonReader {
                 throw new IllegalArgumentException("length");
             }
             return Base64.getEncoder().encodeToString(Base64.getDecoder().decode(compact));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException e) {
             throw failure("illegal base64 data at input byte " + SpecialForms.base64End(text));
         }
     }

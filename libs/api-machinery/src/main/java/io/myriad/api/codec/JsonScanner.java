@@ -119,8 +119,8 @@ final class JsonScanner {
             if (data[i] == '\\') {
                 try {
                     return JsonMapper.shared().readValue(data, offset - 1, length + 2, String.class);
-                } catch (JacksonException wrong) {
-                    throw new MalformedException("invalid JSON text: " + wrong.getOriginalMessage());
+                } catch (JacksonException e) {
+                    throw new MalformedException("invalid JSON text: " + e.getOriginalMessage());
                 }
             }
         }

@@ -26,8 +26,8 @@ public final class JsonSyntax {
         try {
             new JsonSyntax(json).readText();
             return null;
-        } catch (MalformedException malformed) {
-            return malformed.getMessage();
+        } catch (MalformedException e) {
+            return e.getMessage();
         }
     }
 
@@ -58,10 +58,10 @@ public final class JsonSyntax {
         } else {
             readScalar(first);
         }
-        return readBehindValue();
+        return readAfterValue();
     }
 
-    private int readBehindValue() {
+    private int readAfterValue() {
         while (depth > 0) {
             boolean object = objects.get(depth - 1);
             int next = afterSpace();

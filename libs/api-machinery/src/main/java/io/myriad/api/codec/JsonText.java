@@ -304,7 +304,7 @@ final class JsonText {
 
     /** Decodes UTF-8, replacing each invalid byte by U+FFFD, as Go does. */
     static String decode(byte[] source, int offset, int length) {
-        String recent = RecentTexts.find(source, offset, length);
+        String recent = StringCache.find(source, offset, length);
         if (recent != null) {
             return recent;
         }

@@ -34,8 +34,8 @@ public final class JsonWriter {
         writeNode(node, sink, 0);
         try {
             out.write(sink.array(), 0, sink.size());
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -67,7 +67,7 @@ public record MediaType(String type, String subtype, Map<String, String> paramet
     private static double quality(String text) {
         try {
             return Double.parseDouble(text);
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             return 1;
         }
     }

@@ -17,7 +17,7 @@ import io.myriad.api.value.Timestamps;
  * in ascending order, so an absent field that JSON must still contain is written when a higher field number, or the end
  * of the message, is reached. The layout lists these slots in order.
  */
-final class MessageTranscoder extends RegularWire {
+final class MessageTranscoder extends CanonicalWireReader {
     private static final ObjectType QUANTITY = new ObjectType("quantity");
 
     static {
@@ -42,7 +42,7 @@ final class MessageTranscoder extends RegularWire {
 
     void members(WireLayout layout, int from, int to, int depth) {
         if (depth > CodecLimits.MAX_DEPTH) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         at = from;
         int last = -1;
@@ -56,7 +56,7 @@ final class MessageTranscoder extends RegularWire {
                 continue;
             }
             if (index <= last) {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
             while (kept < keptSize && layout.kept(kept) <= index) {
                 int due = layout.kept(kept++);
@@ -70,7 +70,7 @@ final class MessageTranscoder extends RegularWire {
             field(layout.slot(index), tag, to, depth);
         }
         if (at != to) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         while (kept < keptSize) {
             absent(layout.slot(layout.kept(kept++)), depth);
@@ -190,7 +190,7 @@ final class MessageTranscoder extends RegularWire {
             }
             if (lastKey >= 0 && Arrays.compareUnsigned(in, lastKey, lastKey + lastKeyLength, in, keyOffset,
                     keyOffset + keyLength) >= 0) {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
             lastKey = keyOffset;
             lastKeyLength = keyLength;
@@ -204,7 +204,7 @@ final class MessageTranscoder extends RegularWire {
                 zeroElement(slot, depth);
             }
             if (at != end) {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
             if (at >= to) {
                 break;
@@ -359,7 +359,7 @@ final class MessageTranscoder extends RegularWire {
         while (at < to) {
             int tag = varint32(to);
             if (tag <= last) {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
             last = tag;
             if (tag == (1 << 3 | WireReader.VARINT)) {
@@ -371,7 +371,7 @@ final class MessageTranscoder extends RegularWire {
                 text = at;
                 at += textLength;
             } else {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
         }
         if (isText == 0) {

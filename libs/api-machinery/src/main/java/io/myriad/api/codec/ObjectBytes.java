@@ -163,7 +163,7 @@ public final class ObjectBytes {
         String text = new String(data, (int) (place >>> 32), (int) place, StandardCharsets.US_ASCII);
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException e) {
             throw new MalformedException("not a number: " + text);
         }
     }
@@ -196,8 +196,8 @@ public final class ObjectBytes {
             }
             try {
                 return Timestamps.parse(text).getEpochSecond();
-            } catch (DateTimeException wrong) {
-                throw new MalformedException(String.valueOf(wrong.getMessage()));
+            } catch (DateTimeException e) {
+                throw new MalformedException(String.valueOf(e.getMessage()));
             }
         }
         long place = WireReader.find(data, metadataOffset, metadataLength, number);

@@ -315,8 +315,8 @@ public final class ProtobufReader {
         }
         try {
             return NODES.stringNode(Quantity.parse(text(place)).canonical());
-        } catch (IllegalArgumentException wrong) {
-            throw new MalformedException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -346,8 +346,8 @@ public final class ProtobufReader {
         JsonNode tree;
         try {
             tree = RAW.readTree(text);
-        } catch (JacksonException wrong) {
-            throw new MalformedException("raw bytes are no JSON: " + wrong.getOriginalMessage());
+        } catch (JacksonException e) {
+            throw new MalformedException("raw bytes are no JSON: " + e.getOriginalMessage());
         }
         if (!isFinite(tree)) {
             throw new MalformedException("raw bytes are no JSON: a number is out of range");

@@ -57,18 +57,18 @@ public final class ProtobufToJson {
         Objects.checkFromIndexSize(offset, length, message.length);
         int start = out.size();
         try {
-            if (!writeRegular(message, offset, length, type, apiVersion, kind, out)) {
+            if (!writeCanonical(message, offset, length, type, apiVersion, kind, out)) {
                 out.size(start);
                 writeViaTree(message, offset, length, type, apiVersion, kind, out);
             }
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException e) {
             out.size(start);
-            throw failure;
+            throw e;
         }
     }
 
     /** Tries the fast path. Returns false if the message is not canonical; the output must then be discarded. */
-    private static boolean writeRegular(byte[] message, int offset, int length, ObjectType type, String apiVersion,
+    private static boolean writeCanonical(byte[] message, int offset, int length, ObjectType type, String apiVersion,
             String kind, ByteArraySink out) {
         int start = out.size();
         try {
@@ -77,7 +77,7 @@ public final class ProtobufToJson {
             transcoder.members(type.layout(), offset, offset + length, 0);
             transcoder.close(start, '{', '}');
             return true;
-        } catch (RegularWire.IrregularException irregular) {
+        } catch (CanonicalWireReader.NonCanonicalException e) {
             return false;
         }
     }

@@ -282,8 +282,8 @@ public final class ProtobufWriter {
     private static <T> T parsed(Field field, JsonNode value, Parse<T> parse) {
         try {
             return parse.of(text(field, value));
-        } catch (DateTimeException | IllegalArgumentException wrong) {
-            throw new MalformedException(field.name() + ": " + wrong.getMessage());
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw new MalformedException(field.name() + ": " + e.getMessage());
         }
     }
 
@@ -297,7 +297,7 @@ public final class ProtobufWriter {
     private static byte[] bytes(Field field, JsonNode value) {
         try {
             return Base64.getDecoder().decode(text(field, value));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException e) {
             throw new MalformedException(field.name() + ": illegal base64 data");
         }
     }

@@ -33,7 +33,7 @@ final class RawJson {
      * @throws MalformedException if the bytes are not a JSON value
      */
     static void compact(byte[] in, int offset, int length, ByteArraySink out) {
-        if (RecentJson.contains(in, offset, length)) {
+        if (RawJsonCache.contains(in, offset, length)) {
             out.write(in, offset, length);
             return;
         }
@@ -44,7 +44,7 @@ final class RawJson {
         if (copy.at != copy.end) {
             throw copy.unexpected();
         }
-        RecentJson.add(in, offset, length, out.array(), start, out.size());
+        RawJsonCache.add(in, offset, length, out.array(), start, out.size());
     }
 
     private void value(int outerDepth) {

@@ -27,8 +27,8 @@ final class YamlInput extends StreamReader {
         super("");
         try (Reader decoder = new UnicodeReader(new ByteArrayInputStream(yaml))) {
             text = decoder.readAllAsString();
-        } catch (IOException malformed) {
-            throw new YAMLException(malformed);
+        } catch (IOException e) {
+            throw new YAMLException(e);
         }
         if (!isPrintable(text)) {
             throw new YAMLException("special characters are not allowed");

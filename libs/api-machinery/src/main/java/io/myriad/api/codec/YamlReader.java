@@ -39,7 +39,7 @@ public final class YamlReader {
     /** Maximum number of values that alias expansion and merge keys may add to a document. */
     private static final int MAX_ALIASED_VALUES = 100_000;
     /** Maximum number of characters that alias expansion may add to a document; equal to the request size limit. */
-    private static final int MAX_ALIASED_LETTERS = 3 << 20;
+    private static final int MAX_ALIASED_CHARACTERS = 3 << 20;
     private static final String STR_TAG = "tag:yaml.org,2002:str";
     private static final String BINARY_TAG = "tag:yaml.org,2002:binary";
 
@@ -50,7 +50,7 @@ public final class YamlReader {
     private final List<String> problems = new ArrayList<>();
     private int aliasedValues;
     private int mergedEntries;
-    private long aliasedLetters;
+    private long aliasedCharacters;
 
     private YamlReader(byte[] yaml) {
         LoaderOptions options = new LoaderOptions();
@@ -116,14 +116,14 @@ public final class YamlReader {
     private static <T> T guarded(byte[] yaml, Reading<T> reading) {
         try {
             return reading.from(new YamlReader(yaml));
-        } catch (MarkedYAMLException wrong) {
-            throw failure(wrong.getProblemMark(), String.valueOf(wrong.getProblem()));
-        } catch (YAMLException wrong) {
-            if (wrong.getCause() instanceof CharacterCodingException) {
+        } catch (MarkedYAMLException e) {
+            throw failure(e.getProblemMark(), String.valueOf(e.getProblem()));
+        } catch (YAMLException e) {
+            if (e.getCause() instanceof CharacterCodingException) {
                 throw failure(null, "the text is not UTF-8");
             }
-            throw failure(null, String.valueOf(wrong.getMessage()).lines().findFirst().orElse(""));
-        } catch (NumberFormatException wrong) {
+            throw failure(null, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        } catch (NumberFormatException e) {
             // SnakeYAML throws this for an escape sequence without its digits.
             throw failure(null, "found unexpected characters in an escape sequence");
         }
@@ -255,8 +255,8 @@ public final class YamlReader {
 
     private JsonNode copy(JsonNode node, Mark at, int depth) {
         aliasedValues++;
-        aliasedLetters += node.isString() ? node.stringValue().length() : 0;
-        if (aliasedValues > MAX_ALIASED_VALUES || aliasedLetters > MAX_ALIASED_LETTERS) {
+        aliasedCharacters += node.isString() ? node.stringValue().length() : 0;
+        if (aliasedValues > MAX_ALIASED_VALUES || aliasedCharacters > MAX_ALIASED_CHARACTERS) {
             throw failure(at, "document contains excessive aliasing");
         }
         if (depth > CodecLimits.MAX_DEPTH) {
@@ -265,7 +265,7 @@ public final class YamlReader {
         if (node instanceof ObjectNode object) {
             ObjectNode copy = NODES.objectNode();
             object.forEachEntry((key, value) -> {
-                aliasedLetters += key.length();
+                aliasedCharacters += key.length();
                 copy.set(key, copy(value, at, depth + 1));
             });
             return copy;
@@ -284,7 +284,7 @@ public final class YamlReader {
     private static String binary(String value) {
         try {
             return new String(Base64.getDecoder().decode(value.replaceAll("[\r\n]", "")), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException wrong) {
+        } catch (IllegalArgumentException e) {
             throw failure(null, "!!binary value contains invalid base64 data");
         }
     }

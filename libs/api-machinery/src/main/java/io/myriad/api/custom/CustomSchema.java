@@ -16,10 +16,10 @@ import io.myriad.api.schema.ObjectType;
 public final class CustomSchema {
     private final Structural structural;
     private final ObjectType type;
-    private final ValueRules rules;
+    private final SchemaValidator rules;
     private final boolean preservesEverything;
 
-    private CustomSchema(Structural structural, ObjectType type, ValueRules rules, boolean preservesEverything) {
+    private CustomSchema(Structural structural, ObjectType type, SchemaValidator rules, boolean preservesEverything) {
         this.structural = structural;
         this.type = type;
         this.rules = rules;
@@ -36,7 +36,7 @@ public final class CustomSchema {
      */
     public static CustomSchema compile(String typeName, JsonNode schema, boolean preservesEverything) {
         Structural structural = Structural.of(schema).asResource();
-        return new CustomSchema(structural, CustomTypes.compile(typeName, structural), ValueRules.of(schema),
+        return new CustomSchema(structural, CustomTypes.compile(typeName, structural), SchemaValidator.of(schema),
                 preservesEverything);
     }
 
@@ -107,7 +107,7 @@ public final class CustomSchema {
     /** Validates an update with ratcheting: errors in unchanged values are ignored. */
     public List<FieldError> check(ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>(
-                rules.check(object, "", () -> new Correlated(object, old, structural)));
+                rules.check(object, "", () -> new CorrelatedObject(object, old, structural)));
         if (ListTypes.check(old, structural, "").isEmpty()) {
             errors.addAll(ListTypes.check(object, structural, ""));
         }
@@ -117,11 +117,11 @@ public final class CustomSchema {
     /** Validates a status update with ratcheting. */
     public List<FieldError> checkStatus(ObjectNode object, ObjectNode old) {
         JsonNode status = object.get("status");
-        ValueRules below = rules.field("status");
+        SchemaValidator below = rules.field("status");
         List<FieldError> errors = new ArrayList<>();
         if (status != null && below != null) {
             errors.addAll(below.check(status, "status",
-                    () -> new Correlated(object, old, structural).field("status")));
+                    () -> new CorrelatedObject(object, old, structural).field("status")));
         }
         if (ListTypes.check(old, structural, "").isEmpty()) {
             errors.addAll(ListTypes.check(object, structural, ""));

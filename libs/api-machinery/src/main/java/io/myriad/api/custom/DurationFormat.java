@@ -34,7 +34,7 @@ public final class DurationFormat {
     public static OptionalLong parse(String text) {
         try {
             return OptionalLong.of(GoDuration.parse(text));
-        } catch (IllegalArgumentException notGo) {
+        } catch (IllegalArgumentException e) {
             return parts(text);
         }
     }
@@ -48,7 +48,7 @@ public final class DurationFormat {
             long unit = unit(parts.group(2).toLowerCase(Locale.ROOT));
             try {
                 sum += Long.parseLong(parts.group(1)) * unit;
-            } catch (NumberFormatException tooLarge) {
+            } catch (NumberFormatException e) {
                 return OptionalLong.empty();
             }
             found |= unit != 0;

@@ -216,7 +216,7 @@ public final class Formats {
         try {
             LocalDate.parse(value);
             return value.length() == 10;
-        } catch (DateTimeParseException none) {
+        } catch (DateTimeParseException e) {
             return false;
         }
     }

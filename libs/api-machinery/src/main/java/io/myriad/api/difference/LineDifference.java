@@ -15,7 +15,7 @@ final class LineDifference {
      * In texts with at least this many lines, a line that makes up more than 1% of the text cannot start a match
      * (difflib's autojunk).
      */
-    private static final int LONG_TEXT = 200;
+    private static final int AUTOJUNK_MIN_LINES = 200;
 
     /**
      * A block of matching lines that starts at line {@code before} of the old text and line {@code after} of the new
@@ -34,7 +34,7 @@ final class LineDifference {
         for (int i = 0; i < after.size(); i++) {
             places.computeIfAbsent(after.get(i), absent -> new ArrayList<>()).add(i);
         }
-        if (after.size() >= LONG_TEXT) {
+        if (after.size() >= AUTOJUNK_MIN_LINES) {
             places.values().removeIf(lines -> lines.size() > after.size() / 100 + 1);
         }
         match(0, before.size(), 0, after.size());

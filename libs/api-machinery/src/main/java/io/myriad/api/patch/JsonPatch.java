@@ -71,8 +71,8 @@ public final class JsonPatch {
     public static JsonNode apply(JsonNode document, JsonNode patch) {
         try {
             return applied(document, patch);
-        } catch (TestFailedException untrue) {
-            throw PatchFailures.inapplicable(String.valueOf(untrue.getMessage()));
+        } catch (TestFailedException e) {
+            throw PatchFailures.inapplicable(String.valueOf(e.getMessage()));
         }
     }
 
@@ -80,7 +80,7 @@ public final class JsonPatch {
     public static JsonNode applyWhereTestsHold(JsonNode document, JsonNode patch) {
         try {
             return applied(document, patch);
-        } catch (TestFailedException untrue) {
+        } catch (TestFailedException e) {
             return document;
         }
     }
@@ -158,12 +158,12 @@ public final class JsonPatch {
         switch (kind) {
             case "add" -> {
                 String path = path(operation, kind);
-                Place place = place(path, "add operation does not apply: doc is missing path: \"" + path + "\"");
+                Target place = place(path, "add operation does not apply: doc is missing path: \"" + path + "\"");
                 add(place, value(operation), "error in add for path: '" + path + "'");
             }
             case "remove" -> {
                 String path = path(operation, kind);
-                Place place = place(path, "remove operation does not apply: doc is missing path: \"" + path + "\"");
+                Target place = place(path, "remove operation does not apply: doc is missing path: \"" + path + "\"");
                 remove(place, "error in remove for path: '" + path + "'");
             }
             case "replace" -> replace(path(operation, kind), value(operation));
@@ -182,7 +182,7 @@ public final class JsonPatch {
             document = value;
             return;
         }
-        Place place = place(path, "replace operation does not apply: doc is missing path: " + path);
+        Target place = place(path, "replace operation does not apply: doc is missing path: " + path);
         if (place.container instanceof ArrayNode list) {
             list.set(index(list, place.key, list.size() - 1,
                     "replace operation does not apply: doc is missing key: " + path), value);
@@ -193,21 +193,21 @@ public final class JsonPatch {
 
     private void move(JsonNode operation) {
         String from = from(operation, "move operation failed to decode from: operation, missing from field");
-        Place source = place(from, "move operation does not apply: doc is missing from path: " + from);
+        Target source = place(from, "move operation does not apply: doc is missing from path: " + from);
         String failure = "error in move for path: '" + source.key + "'";
         JsonNode value = get(source, failure);
         remove(source, failure);
         String path = path(operation, "move");
-        Place target = place(path, "move operation does not apply: doc is missing destination path: " + path);
+        Target target = place(path, "move operation does not apply: doc is missing destination path: " + path);
         add(target, value == null ? NullNode.getInstance() : value, "error in move for path: '" + path + "'");
     }
 
     private void copy(JsonNode operation) {
         String from = from(operation, "copy operation failed to decode from: operation, missing from field");
-        Place source = place(from, "copy operation does not apply: doc is missing from path: " + from);
+        Target source = place(from, "copy operation does not apply: doc is missing from path: " + from);
         JsonNode value = get(source, "error in copy for from: '" + from + "'");
         String path = path(operation, "copy");
-        Place target = place(path, "copy operation does not apply: doc is missing destination path: " + path);
+        Target target = place(path, "copy operation does not apply: doc is missing destination path: " + path);
         JsonNode original = value == null ? NullNode.getInstance() : value;
         copiedContainers += requireDepth(original, CodecLimits.MAX_DEPTH);
         if (copiedContainers > MAX_COPIED_CONTAINERS) {
@@ -226,7 +226,7 @@ public final class JsonPatch {
     private void test(String path, @Nullable JsonNode expected) {
         JsonNode actual = document;
         if (!path.isEmpty()) {
-            Place place = place(path, "test operation does not apply: is missing path: " + path);
+            Target place = place(path, "test operation does not apply: is missing path: " + path);
             actual = get(place, "error in test for path: '" + path + "'");
         }
         boolean holds = actual == null || actual.isNull()
@@ -238,10 +238,10 @@ public final class JsonPatch {
     }
 
     /** The target of an operation: an object field or list element, which need not exist. */
-    private record Place(JsonNode container, String key) {}
+    private record Target(JsonNode container, String key) {}
 
     /** Resolves a JSON pointer to its parent container and last token. Text before the first slash is ignored. */
-    private Place place(String pointer, String failure) {
+    private Target place(String pointer, String failure) {
         int start = pointer.indexOf('/');
         JsonNode container = document;
         while (start >= 0) {
@@ -249,7 +249,7 @@ public final class JsonPatch {
             String part = pointer.substring(start + 1, end < 0 ? pointer.length() : end).replace("~1", "/")
                     .replace("~0", "~");
             if (end < 0) {
-                return new Place(container, part);
+                return new Target(container, part);
             }
             JsonNode next = container instanceof ArrayNode list ? element(list, part) : container.get(part);
             if (next == null || !next.isContainer()) {
@@ -269,13 +269,13 @@ public final class JsonPatch {
         return list.get(index < 0 ? index + list.size() : index);
     }
 
-    private static @Nullable JsonNode get(Place place, String failure) {
+    private static @Nullable JsonNode get(Target place, String failure) {
         return place.container instanceof ArrayNode list
                 ? list.get(index(list, place.key, list.size() - 1, failure))
                 : place.container.get(place.key);
     }
 
-    private static void add(Place place, JsonNode value, String failure) {
+    private static void add(Target place, JsonNode value, String failure) {
         if (!(place.container instanceof ArrayNode list)) {
             ((ObjectNode) place.container).set(place.key, value);
         } else if (place.key.equals("-")) {
@@ -285,7 +285,7 @@ public final class JsonPatch {
         }
     }
 
-    private static void remove(Place place, String failure) {
+    private static void remove(Target place, String failure) {
         if (place.container instanceof ArrayNode list) {
             list.remove(index(list, place.key, list.size() - 1, failure));
         } else if (((ObjectNode) place.container).remove(place.key) == null) {
@@ -299,7 +299,7 @@ public final class JsonPatch {
     private static int parse(String key) {
         try {
             return Integer.parseInt(key);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             return NO_INDEX;
         }
     }

@@ -13,7 +13,7 @@ public final class ObjectUsage {
     private static final Quantity ONE = Quantity.parse("1");
     private static final String CLASS_SUFFIX = ".storageclass.storage.k8s.io/";
     /** Resources that a quota can also count by their legacy name, without the {@code count/} prefix. */
-    private static final Set<String> PLAIN_COUNTS = Set.of("configmaps", "secrets", "resourcequotas",
+    private static final Set<String> LEGACY_COUNTS = Set.of("configmaps", "secrets", "resourcequotas",
             "replicationcontrollers", "services", "persistentvolumeclaims");
     private static final Set<String> BARE = Set.of("cpu", "memory", "ephemeral-storage");
 
@@ -28,7 +28,7 @@ public final class ObjectUsage {
     public static Map<String, Quantity> of(String groupResource, JsonNode object) {
         Map<String, Quantity> usage = new TreeMap<>();
         usage.put("count/" + groupResource, ONE);
-        if (PLAIN_COUNTS.contains(groupResource)) {
+        if (LEGACY_COUNTS.contains(groupResource)) {
             usage.put(groupResource, ONE);
         }
         switch (groupResource) {
@@ -46,7 +46,7 @@ public final class ObjectUsage {
     }
 
     private static void pod(JsonNode pod, Map<String, Quantity> usage) {
-        if (hasEnded(pod)) {
+        if (isTerminal(pod)) {
             return;
         }
         usage.put("pods", ONE);
@@ -67,7 +67,7 @@ public final class ObjectUsage {
     }
 
     /** Whether a pod is in a terminal phase (Succeeded or Failed) and no longer uses compute quota. */
-    private static boolean hasEnded(JsonNode pod) {
+    private static boolean isTerminal(JsonNode pod) {
         String phase = pod.path("status").path("phase").asString("");
         return phase.equals("Failed") || phase.equals("Succeeded");
     }

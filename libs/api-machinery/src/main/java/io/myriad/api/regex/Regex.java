@@ -65,9 +65,9 @@ public final class Regex {
         long weight = PatternSize.weight(text);
         try {
             return new Regex(Pattern.compile(text), weight);
-        } catch (PatternSyntaxException malformed) {
-            throw PatternSize.error(malformed.getDescription(), malformed.getPattern());
-        } catch (StackOverflowError tooDeep) {
+        } catch (PatternSyntaxException e) {
+            throw PatternSize.error(e.getDescription(), e.getPattern());
+        } catch (StackOverflowError e) {
             // RE2J recurses once for each element of a prefix that alternatives share.
             throw PatternSize.error(PatternSize.TOO_DEEP, text);
         }

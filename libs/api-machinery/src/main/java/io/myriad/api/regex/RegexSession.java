@@ -38,10 +38,10 @@ public final class RegexSession {
             Regex regex = Regex.compile(pattern);
             work.accept(regex.compileSteps());
             return regex;
-        } catch (IllegalArgumentException malformed) {
-            rejected.put(pattern, malformed);
+        } catch (IllegalArgumentException e) {
+            rejected.put(pattern, e);
             work.accept(STEPS_OF_REJECTED_PATTERN);
-            throw malformed;
+            throw e;
         }
     }
 }

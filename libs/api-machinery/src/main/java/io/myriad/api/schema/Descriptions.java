@@ -20,7 +20,7 @@ public final class Descriptions {
     private static final String ALL_KINDS = "*";
     static final String PARAMETERS = "parameters";
     /** Type name suffixes whose descriptions are shared by all types with that suffix. */
-    private static final List<String> ENDINGS = List.of("Condition", "List");
+    private static final List<String> SUFFIXES = List.of("Condition", "List");
     private static final String SEPARATOR = ": ";
 
     private final Map<String, String> sentences;
@@ -36,8 +36,8 @@ public final class Descriptions {
                 throw new IllegalStateException("the text " + TEXT + " is missing from the class path");
             }
             return parse(new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines().toList());
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -74,7 +74,7 @@ public final class Descriptions {
         if (own != null) {
             return own;
         }
-        for (String ending : ENDINGS) {
+        for (String ending : SUFFIXES) {
             String common = sentences.get(ALL_KINDS + ending + "/" + field);
             if (common != null && type.name().endsWith(ending)) {
                 return common;

@@ -27,8 +27,8 @@ public final class OperationTable {
                 throw new IllegalStateException("the table " + TABLE + " is missing from the class path");
             }
             return JsonMapper.shared().readTree(in);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

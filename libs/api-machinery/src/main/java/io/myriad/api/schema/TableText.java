@@ -44,8 +44,8 @@ final class TableText {
                 throw new IllegalStateException("the table " + name + " is missing from the class path");
             }
             return new TableText(in.readAllBytes());
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

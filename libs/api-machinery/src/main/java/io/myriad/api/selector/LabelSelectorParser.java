@@ -72,8 +72,8 @@ final class LabelSelectorParser {
     private Requirement requirement() {
         try {
             return checkedRequirement();
-        } catch (StatusException failure) {
-            throw bad("unable to parse requirement: " + failure.status().message());
+        } catch (StatusException e) {
+            throw bad("unable to parse requirement: " + e.status().message());
         }
     }
 

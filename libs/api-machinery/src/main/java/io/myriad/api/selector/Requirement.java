@@ -91,7 +91,7 @@ public record Requirement(String key, Operator operator, Set<String> values) {
         try {
             Long.parseLong(text);
             return true;
-        } catch (NumberFormatException tooLarge) {
+        } catch (NumberFormatException e) {
             return false;
         }
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CronSchedule {
     private static final String EVERY = "@every ";
-    private static final Map<String, String> WORDS = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
+    private static final Map<String, String> DESCRIPTORS = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
             "@monthly", "0 0 1 * *", "@weekly", "0 0 * * 0", "@daily", "0 0 * * *", "@midnight", "0 0 * * *", "@hourly",
             "0 * * * *");
     /**
@@ -160,7 +160,7 @@ public final class CronSchedule {
         if (!text.startsWith("@")) {
             return new CronSchedule(Fields.of(text), zone, null);
         }
-        String word = WORDS.get(text);
+        String word = DESCRIPTORS.get(text);
         if (word != null) {
             return new CronSchedule(Fields.of(word), zone, null);
         }

@@ -74,7 +74,7 @@ public final class GoDuration {
     private static long times(long negativeValue, long factor, String text) {
         try {
             return Math.multiplyExact(negativeValue, factor);
-        } catch (ArithmeticException overflow) {
+        } catch (ArithmeticException e) {
             throw invalid(text);
         }
     }

@@ -40,9 +40,9 @@ public sealed interface IntOrString {
         }
         try {
             return Integer.parseInt(text.substring(0, text.length() - 1));
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             throw new IllegalArgumentException("invalid value for IntOrString: invalid value \"" + text + '"',
-                    notANumber);
+                    e);
         }
     }
 }

@@ -414,7 +414,7 @@ public final class Quantity implements Comparable<Quantity> {
                 if (Math.abs((long) power) <= MAX_EXPONENT) {
                     return power;
                 }
-            } catch (NumberFormatException notANumber) {
+            } catch (NumberFormatException e) {
                 // Reported below.
             }
             throw new IllegalArgumentException(SUFFIX_WRONG);

@@ -106,7 +106,7 @@ public record Url(String scheme, @Nullable String user, String host, String path
         try {
             InetAddress.ofLiteral(number);
             return true;
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

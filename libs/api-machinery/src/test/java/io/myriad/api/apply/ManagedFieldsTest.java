@@ -68,7 +68,7 @@ class ManagedFieldsTest {
         ObjectNode live = stored(map("a", "1"), "m");
         ObjectNode next = map("a", "1");
         ((ObjectNode) next.get("metadata")).put("uid", "u");
-        ManagedFields.update(live, next, CONFIG_MAP, writer("n", TIME.plusSeconds(9)), Versions.ONE);
+        ManagedFields.update(live, next, CONFIG_MAP, writer("n", TIME.plusSeconds(9)), VersionConverter.ONE);
         assertThat(next.path("metadata").path("managedFields")).isEqualTo(live.path("metadata").path("managedFields"));
     }
 
@@ -109,8 +109,8 @@ class ManagedFieldsTest {
         ObjectNode next = live.deepCopy();
         ((ObjectNode) next.get("metadata")).set("managedFields", json("[]"));
         ManagedFields.update(live, next, CONFIG_MAP,
-                new Writer("n", "v1", "status", FieldSet.EMPTY, TIME),
-                Versions.ONE);
+                new FieldManager("n", "v1", "status", FieldSet.EMPTY, TIME),
+                VersionConverter.ONE);
         assertThat(owners(next)).containsOnlyKeys("m");
     }
 
@@ -119,14 +119,14 @@ class ManagedFieldsTest {
         ObjectNode created = json(
                 "{'metadata':{'name':'x'},'spec':{'hostname':'h'},'status':{'phase':'Running'}}");
         ManagedFields.update(null, created, POD,
-                new Writer("m", "v1", "", FieldSet.ofPath("status"), TIME), Versions.ONE);
+                new FieldManager("m", "v1", "", FieldSet.ofPath("status"), TIME), VersionConverter.ONE);
         assertThat(owners(created)).isEqualTo(Map.of("m", "{\"f:spec\":{\"f:hostname\":{}}}"));
         ((ObjectNode) created.get("metadata")).put("uid", "u");
         ObjectNode status = created.deepCopy();
         ((ObjectNode) status.get("status")).put("phase", "Failed");
         ((ObjectNode) status.get("spec")).put("hostname", "i");
         ManagedFields.update(created, status, POD,
-                new Writer("m", "v1", "status", FieldSet.ofPath("spec"), TIME), Versions.ONE);
+                new FieldManager("m", "v1", "status", FieldSet.ofPath("spec"), TIME), VersionConverter.ONE);
         List<String> entries = new ArrayList<>();
         status.path("metadata").path("managedFields").forEach(
                 entry -> entries.add(entry.path("subresource").asString("") + " " + entry.path("fieldsV1")));
@@ -149,12 +149,12 @@ class ManagedFieldsTest {
         ObjectNode live = json("""
                 {'metadata':{'name':'x'},'spec':{'containers':[
                   {'name':'a','env':[{'name':'E','value':'1'},{'name':'F','value':'1'}]}]}}""");
-        ManagedFields.update(null, live, POD, writer("m", TIME), Versions.ONE);
+        ManagedFields.update(null, live, POD, writer("m", TIME), VersionConverter.ONE);
         ((ObjectNode) live.get("metadata")).put("uid", "u");
         ObjectNode next = live.deepCopy();
         ObjectNode container = (ObjectNode) next.path("spec").path("containers").get(0);
         container.set("env", json("[{'name':'E','value':'1'},{'name':'E','value':'2'},{'name':'F','value':'1'}]"));
-        ManagedFields.update(live, next, POD, writer("n", TIME), Versions.ONE);
+        ManagedFields.update(live, next, POD, writer("n", TIME), VersionConverter.ONE);
         assertThat(owners(next).get("n")).isEqualTo(
                 "{\"f:spec\":{\"f:containers\":{\"k:{\\\"name\\\":\\\"a\\\"}\":{\"f:env\":{\"k:{\\\"name\\\":\\\"E\\\"}\":{}}}}}}");
         assertThat(owners(next).get("m")).doesNotContain("\\\"E\\\"").contains("\\\"F\\\"");
@@ -163,11 +163,11 @@ class ManagedFieldsTest {
     @Test
     void anObjectThatCannotBeTrackedKeepsItsEntries() {
         ObjectNode live = json("{'metadata':{'name':'x'},'spec':{'containers':[{'name':'a'}]}}");
-        ManagedFields.update(null, live, POD, writer("m", TIME), Versions.ONE);
+        ManagedFields.update(null, live, POD, writer("m", TIME), VersionConverter.ONE);
         ((ObjectNode) live.get("metadata")).put("uid", "u");
         ObjectNode next = live.deepCopy();
         ((ObjectNode) next.get("spec")).set("containers", json("[1]"));
-        ManagedFields.update(live, next, POD, writer("n", TIME), Versions.ONE);
+        ManagedFields.update(live, next, POD, writer("n", TIME), VersionConverter.ONE);
         assertThat(next.path("metadata").path("managedFields")).isEqualTo(live.path("metadata").path("managedFields"));
     }
 
@@ -180,7 +180,7 @@ class ManagedFieldsTest {
                 """.replace("\\'", "\\\"")));
         ObjectNode next = live.deepCopy();
         ((ObjectNode) next.get("spec")).put("hostname", "h");
-        ManagedFields.update(live, next, POD, writer("n", TIME), Versions.ONE);
+        ManagedFields.update(live, next, POD, writer("n", TIME), VersionConverter.ONE);
         assertThat(owners(next).get("m")).isEqualTo("{\"f:spec\":{\"f:tolerations\":{}}}");
     }
 
@@ -205,11 +205,11 @@ class ManagedFieldsTest {
     }
 
     private static void update(ObjectNode live, ObjectNode object, String manager) {
-        ManagedFields.update(live, object, CONFIG_MAP, writer(manager, TIME), Versions.ONE);
+        ManagedFields.update(live, object, CONFIG_MAP, writer(manager, TIME), VersionConverter.ONE);
     }
 
-    private static Writer writer(String manager, Instant time) {
-        return new Writer(manager, "v1", "", FieldSet.EMPTY, time);
+    private static FieldManager writer(String manager, Instant time) {
+        return new FieldManager(manager, "v1", "", FieldSet.EMPTY, time);
     }
 
     private static Map<String, String> owners(ObjectNode object) {

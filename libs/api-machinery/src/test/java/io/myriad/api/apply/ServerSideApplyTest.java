@@ -38,7 +38,7 @@ class ServerSideApplyTest {
             "abc,axb,axbc", "abcd,db,acdb", "ab,bxa,bxa", "abc,cxb,acxb", "abc,-,abc"})
     void weavesTheConfigurationsOrderIntoTheObjects(String stored, String applied, String merged) {
         ObjectNode result = ServerSideApply.apply(pod(stored), config(pod(applied)), POD, type(POD), writer("m"), false,
-                Versions.ONE);
+                VersionConverter.ONE);
         StringBuilder names = new StringBuilder();
         result.path("spec").path("containers").forEach(container -> names.append(container.path("name").asString()));
         assertThat(names.isEmpty() ? "-" : names.toString()).isEqualTo(merged);
@@ -61,7 +61,8 @@ class ServerSideApplyTest {
     void refusesConfigurationsThatDoNotFit(String spec, String problem) {
         ObjectNode config = json("{'apiVersion':'v1','kind':'Pod','metadata':{'name':'x'}}");
         config.set("spec", json(spec));
-        assertThatThrownBy(() -> ServerSideApply.apply(null, config, POD, type(POD), writer("m"), false, Versions.ONE))
+        assertThatThrownBy(
+                () -> ServerSideApply.apply(null, config, POD, type(POD), writer("m"), false, VersionConverter.ONE))
                 .isInstanceOfSatisfying(StatusException.class, failure -> {
                     assertThat(failure.status().code()).isEqualTo(400);
                     assertThat(failure.status().message())
@@ -89,7 +90,7 @@ class ServerSideApplyTest {
                 .containsExactly(new Status.Cause("FieldManagerConflict", "conflict with \"m\"", ".data.a"));
         ObjectNode updated = live.deepCopy();
         ((ObjectNode) updated.get("data")).put("b", "3");
-        ManagedFields.update(live, updated, type(CONFIG_MAP), writer("u"), Versions.ONE);
+        ManagedFields.update(live, updated, type(CONFIG_MAP), writer("u"), VersionConverter.ONE);
         Status two = conflict(updated, map("a", "2", "b", "2"), "n");
         assertThat(two.message()).isEqualTo("Apply failed with 2 conflicts: conflicts with \"m\":\n- .data.a\n"
                 + "conflicts with \"u\" using v1:\n- .data.b");
@@ -99,7 +100,7 @@ class ServerSideApplyTest {
     void forceTakesWhatIsMentionedAndNothingElse() {
         ObjectNode live = apply(null, map("a", "1", "b", "2"), "m");
         ObjectNode forced = ServerSideApply.apply(live, map("a", "2"), CONFIG_MAP, type(CONFIG_MAP), writer("n"), true,
-                Versions.ONE);
+                VersionConverter.ONE);
         assertThat(forced.get("data")).isEqualTo(json("{'a':'2','b':'2'}"));
         assertThat(owners(forced)).isEqualTo(Map.of("m", json("{'f:data':{'f:b':{}}}").toString(), "n",
                 json("{'f:data':{'f:a':{}}}").toString()));
@@ -111,7 +112,7 @@ class ServerSideApplyTest {
         live = apply(live, map("b", "1"), "n");
         ObjectNode updated = live.deepCopy();
         ((ObjectNode) updated.get("data")).put("c", "2");
-        ManagedFields.update(live, updated, type(CONFIG_MAP), writer("u"), Versions.ONE);
+        ManagedFields.update(live, updated, type(CONFIG_MAP), writer("u"), VersionConverter.ONE);
         ObjectNode result = apply(updated, map(), "m");
         assertThat(result.get("data")).isEqualTo(json("{'b':'1','c':'2'}"));
         assertThat(owners(result)).doesNotContainKey("m");
@@ -121,8 +122,8 @@ class ServerSideApplyTest {
     void anApplyThatChangesNothingKeepsItsTime() {
         ObjectNode live = apply(null, map("a", "1"), "m");
         ObjectNode again = ServerSideApply.apply(live, map("a", "1"), CONFIG_MAP, type(CONFIG_MAP),
-                new Writer("m", "v1", "", FieldSet.EMPTY, TIME.plusSeconds(100)), false,
-                Versions.ONE);
+                new FieldManager("m", "v1", "", FieldSet.EMPTY, TIME.plusSeconds(100)), false,
+                VersionConverter.ONE);
         assertThat(again).isEqualTo(live);
         assertThat(again.path("metadata").path("managedFields").get(0).path("time").asString())
                 .isEqualTo("2001-02-03T04:05:06Z");
@@ -134,7 +135,7 @@ class ServerSideApplyTest {
         ObjectNode metadata = (ObjectNode) live.get("metadata");
         metadata.putObject("annotations").put("kubectl.kubernetes.io/last-applied-configuration",
                 map("a", "1").toString() + "\n");
-        ManagedFields.update(null, live, type(CONFIG_MAP), writer("kubectl-client-side-apply"), Versions.ONE);
+        ManagedFields.update(null, live, type(CONFIG_MAP), writer("kubectl-client-side-apply"), VersionConverter.ONE);
         metadata.put("uid", "u");
         assertThat(conflict(live, map("a", "2"), "other").code()).isEqualTo(409);
         assertThat(conflict(live, map("b", "2"), "kubectl").code()).isEqualTo(409);
@@ -211,7 +212,8 @@ class ServerSideApplyTest {
     }
 
     private static ObjectNode applyPod(ObjectNode live, ObjectNode config, String manager) {
-        ObjectNode result = ServerSideApply.apply(live, config, POD, type(POD), writer(manager), false, Versions.ONE);
+        ObjectNode result = ServerSideApply.apply(live, config, POD, type(POD), writer(manager), false,
+                VersionConverter.ONE);
         dropEmpty(result);
         ((ObjectNode) result.get("metadata")).put("uid", "u");
         return CanonicalForm.of(result, type(POD)).deepCopy();
@@ -246,7 +248,7 @@ class ServerSideApplyTest {
 
     private static ObjectNode apply(ObjectNode live, ObjectNode config, String manager) {
         ObjectNode result = ServerSideApply.apply(live, config, CONFIG_MAP, type(CONFIG_MAP), writer(manager), false,
-                Versions.ONE);
+                VersionConverter.ONE);
         dropEmpty(result);
         ((ObjectNode) result.get("metadata")).put("uid", "u");
         return result;
@@ -265,8 +267,8 @@ class ServerSideApplyTest {
         return owners;
     }
 
-    private static Writer writer(String manager) {
-        return new Writer(manager, "v1", "", FieldSet.EMPTY, TIME);
+    private static FieldManager writer(String manager) {
+        return new FieldManager(manager, "v1", "", FieldSet.EMPTY, TIME);
     }
 
     private static ObjectType type(GroupVersionKind kind) {

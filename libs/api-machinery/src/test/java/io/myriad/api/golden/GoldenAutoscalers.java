@@ -5,11 +5,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.apply.Versions;
+import io.myriad.api.apply.VersionConverter;
 import io.myriad.api.schema.Schema;
 
 /** Converts autoscalers between {@code v1} and {@code v2} as far as the golden case goes: a target for the CPU. */
-final class GoldenAutoscalers implements Versions {
+final class GoldenAutoscalers implements VersionConverter {
     @Override
     public @Nullable Versioned convert(ObjectNode object, String apiVersion) {
         ObjectNode converted = object.deepCopy();

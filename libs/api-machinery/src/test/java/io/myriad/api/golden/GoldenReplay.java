@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
+import io.myriad.api.apply.FieldManager;
 import io.myriad.api.apply.FieldSet;
 import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.apply.ScaleOwnership;
 import io.myriad.api.apply.ServerSideApply;
-import io.myriad.api.apply.Versions;
-import io.myriad.api.apply.Writer;
+import io.myriad.api.apply.VersionConverter;
 import io.myriad.api.patch.JsonPatch;
 import io.myriad.api.patch.MergePatch;
 import io.myriad.api.patch.StrategicMergePatch;
@@ -141,7 +141,7 @@ final class GoldenReplay {
         GroupVersionKind kind = new GroupVersionKind("autoscaling", "v1", "Scale");
         ObjectNode applied = ServerSideApply.apply(scale, (ObjectNode) step.path("body"), kind,
                 Schema.builtin().kind(kind), writer(step, new Target("scale", "scale", kind, target.type, false)),
-                step.path("query").path("force").asString("").equals("true"), Versions.ONE);
+                step.path("query").path("force").asString("").equals("true"), VersionConverter.ONE);
         ObjectNode parent = stored.deepCopy();
         ((ObjectNode) parent.get("spec")).set("replicas", applied.path("spec").get("replicas"));
         ((ObjectNode) parent.get("metadata")).set("managedFields", ScaleOwnership.toParent(entries,
@@ -277,18 +277,19 @@ final class GoldenReplay {
         return (ObjectNode) JsonMapper.shared().readTree(text);
     }
 
-    private Writer writer(JsonNode step, Target target) {
+    private FieldManager writer(JsonNode step, Target target) {
         FieldSet reset = target.subresource.equals("status")
                 ? FieldSet.ofPath("spec").union(FieldSet.ofPath("metadata", "labels"))
                 : target.hasStatus ? FieldSet.ofPath("status") : FieldSet.EMPTY;
         if (target.resource.equals("certificatesigningrequests")) {
             reset = reset.union(FieldSet.ofPath("spec"));
         }
-        return new Writer(ManagedFields.managerName(step.path("query").path("fieldManager").asString(""), "golden/1.0"),
+        return new FieldManager(
+                ManagedFields.managerName(step.path("query").path("fieldManager").asString(""), "golden/1.0"),
                 target.kind.apiVersion(), target.subresource, reset, Instant.parse(TIME));
     }
 
-    private Versions versions() {
+    private VersionConverter versions() {
         return new GoldenAutoscalers();
     }
 

@@ -7,10 +7,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.apply.FieldManager;
 import io.myriad.api.apply.FieldSet;
 import io.myriad.api.apply.ServerSideApply;
-import io.myriad.api.apply.Versions;
-import io.myriad.api.apply.Writer;
+import io.myriad.api.apply.VersionConverter;
 import io.myriad.api.codec.JsonReader;
 
 /** Applies the input as one manager, then without its spec as the same one, then again as another. */
@@ -30,7 +30,7 @@ class ApplyFuzzTest extends PatchFuzzTarget {
 
     private static ObjectNode apply(ObjectNode live, ObjectNode configuration, String manager) {
         return ServerSideApply.apply(live, configuration, POD, TYPE,
-                new Writer(manager, "v1", "", FieldSet.EMPTY, Instant.EPOCH), true, Versions.ONE);
+                new FieldManager(manager, "v1", "", FieldSet.EMPTY, Instant.EPOCH), true, VersionConverter.ONE);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.grpc.ServerServiceDefinition;
@@ -50,7 +51,7 @@ public final class AuthService {
     static final int MAX_WAITING_PASSWORDS = 200;
 
     private static final int SECRET_BYTES = 32;
-    private static final Logger LOG = LoggerFactory.getLogger(AuthService.class);
+    private static final Logger log = LoggerFactory.getLogger(AuthService.class);
 
     private final StoreMember member;
     private final Tokens tokens;
@@ -129,7 +130,7 @@ public final class AuthService {
                 request.toBuilder().clearPassword().setHashedPassword(hash).build().toByteArray(), responder));
     }
 
-    private void hashed(String password, Responder responder, java.util.function.Consumer<String> then) {
+    private void hashed(String password, Responder responder, Consumer<String> then) {
         StoreError error = member.machine().auth().checkRoot(responder.caller());
         if (error != null) {
             responder.fail(error);
@@ -146,7 +147,7 @@ public final class AuthService {
                 } catch (IllegalArgumentException e) {
                     responder.fail(Statuses.invalid("password is too long"));
                 } catch (RuntimeException e) {
-                    LOG.error("Request failed", e);
+                    log.error("Request failed", e);
                     responder.fail(Statuses.internal());
                 }
             });

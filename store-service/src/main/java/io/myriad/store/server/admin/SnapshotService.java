@@ -32,7 +32,7 @@ final class SnapshotService {
     static final int MAX_SNAPSHOTS = 4;
 
     private static final long FILE_MINIMUM_BYTES = 1 << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotService.class);
+    private static final Logger log = LoggerFactory.getLogger(SnapshotService.class);
 
     private final StoreMember member;
     private final Semaphore slots = new Semaphore(MAX_SNAPSHOTS);
@@ -65,7 +65,7 @@ final class SnapshotService {
             }
             stream.send(file());
         } catch (IOException | RuntimeException e) {
-            LOG.error("Failed to write snapshot: {}", e.toString());
+            log.error("Failed to write snapshot: {}", e.toString());
             stream.fail(Statuses.internal());
         } finally {
             writing.unlock();

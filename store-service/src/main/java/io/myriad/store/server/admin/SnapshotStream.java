@@ -31,7 +31,7 @@ final class SnapshotStream {
     private static final int CHUNK_BYTES = 32 << 10;
     private static final byte[] STORAGE_VERSION = Versions.STORAGE
             .getBytes(StandardCharsets.UTF_8);
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
+    private static final Logger log = LoggerFactory.getLogger(SnapshotStream.class);
 
     private final Executor readers;
     private final ServerCallStreamObserver<WireMessage> responses;
@@ -93,7 +93,7 @@ final class SnapshotStream {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            LOG.error("Failed to send snapshot: {}", e.toString());
+            log.error("Failed to send snapshot: {}", e.toString());
             fail(Statuses.internal());
         }
     }
@@ -134,7 +134,7 @@ final class SnapshotStream {
             try {
                 database.close();
             } catch (IOException e) {
-                LOG.warn("Failed to close snapshot file: {}", e.toString());
+                log.warn("Failed to close snapshot file: {}", e.toString());
             }
         }
         ended.run();

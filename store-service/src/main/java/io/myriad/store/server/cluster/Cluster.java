@@ -33,12 +33,12 @@ public final class Cluster {
      * Interval, in ticks, at which a member asks the others whether it was removed; it asks at every tick if it is not
      * in the member list. It also asks while it has a leader, which may have been removed too.
      */
-    private static final int ASKING_TICKS = 8;
-    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+    private static final int REMOVAL_CHECK_TICKS = 8;
+    private static final Logger log = LoggerFactory.getLogger(Cluster.class);
 
     private final long clusterId;
     private final long self;
-    private final JRaftLog log;
+    private final JRaftLog raftLog;
     private final @Nullable PeerTransport peers;
     private final Supplier<Membership> state;
     private final MembersFile file;
@@ -56,14 +56,14 @@ public final class Cluster {
      * @param begin proposes the initial members
      * @param end called once when this member was removed
      */
-    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog log, @Nullable PeerTransport peers,
+    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, @Nullable PeerTransport peers,
             Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
             throws IOException {
         this.clusterId = bootstrap.clusterId();
         this.self = bootstrap.self().id();
         this.last = last;
         this.learner = last.isLearner(self);
-        this.log = log;
+        this.raftLog = raftLog;
         this.peers = peers;
         this.state = state;
         this.file = file;
@@ -117,7 +117,7 @@ public final class Cluster {
         try {
             file.write(now);
         } catch (IOException e) {
-            LOG.error("Failed to save cluster members: {}", e.toString());
+            log.error("Failed to save cluster members: {}", e.toString());
         }
         Thread.ofVirtual().name("store-members").start(this::follow);
     }
@@ -136,13 +136,13 @@ public final class Cluster {
 
     /** To be called every few 100 ms. */
     public void doWork() {
-        if (!log.leadership().local()) {
-            log.group().watchLeader();
+        if (!raftLog.leadership().local()) {
+            raftLog.group().watchLeader();
         }
-        if (ticks++ % ASKING_TICKS == 0 || state.get().removed().contains(self)) {
+        if (ticks++ % REMOVAL_CHECK_TICKS == 0 || state.get().removed().contains(self)) {
             askWhetherRemoved();
         }
-        if (log.leadership().local() && log.group().isChanging()) {
+        if (raftLog.leadership().local() && raftLog.group().isChanging()) {
             // JRaft 1.4 checks whether a new voter has caught up only when it acknowledges an entry, so propose a
             // no-op.
             begin.accept(last);
@@ -152,14 +152,14 @@ public final class Cluster {
 
     /** On the leader: updates the Raft configuration to match the members. */
     private void follow() {
-        if (!log.leadership().local()) {
+        if (!raftLog.leadership().local()) {
             return;
         }
         Membership now = state.get();
         if (!now.known()) {
             begin.accept(last);
         } else {
-            log.group().follow(ids(now.voters()), ids(now.learners()), this::isConnected, this::follow);
+            raftLog.group().follow(ids(now.voters()), ids(now.learners()), this::isConnected, this::follow);
         }
     }
 
@@ -176,7 +176,7 @@ public final class Cluster {
         byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
         for (Member member : current().list()) {
             if (member.getID() != self) {
-                log.ask(member.getID(), PeerRequests.REMOVED, request, answer -> {
+                raftLog.ask(member.getID(), PeerRequests.REMOVED, request, answer -> {
                     if (answer != null && answer.length == 1 && answer[0] == 1) {
                         removed();
                     }
@@ -190,12 +190,12 @@ public final class Cluster {
             return;
         }
         removed = true;
-        LOG.error("{}; remove its data directory before adding it again", REMOVED_TEXT);
+        log.error("{}; remove its data directory before adding it again", REMOVED_TEXT);
         try {
             // Other members may report the removal before it reaches this member's log.
             file.write(current().without(self));
         } catch (IOException e) {
-            LOG.error("Failed to save cluster members: {}", e.toString());
+            log.error("Failed to save cluster members: {}", e.toString());
         }
         Thread.ofVirtual().name("store-removed").start(() -> end.accept(REMOVED_TEXT));
     }
@@ -203,9 +203,9 @@ public final class Cluster {
     /** Handles {@code PeerRequests.REMOVED}: whether a member was removed and its vote is no longer needed. */
     public byte[] answerWhetherRemoved(byte[] request) {
         boolean out = false;
-        if (request.length == Long.BYTES && log.leadership().local()) {
+        if (request.length == Long.BYTES && raftLog.leadership().local()) {
             long id = ByteBuffer.wrap(request).getLong();
-            out = state.get().removed().contains(id) && log.group().isWithout(id);
+            out = state.get().removed().contains(id) && raftLog.group().isWithout(id);
         }
         return new byte[]{(byte) (out ? 1 : 0)};
     }

@@ -2,6 +2,7 @@ package io.myriad.store.server.cluster;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +127,7 @@ public final class ClusterChanges {
 
     /** Handles a {@code PeerRequests.CHANGE} request forwarded by another member. */
     public void respond(byte[] body, Consumer<byte[]> callback) {
-        byte[] request = java.util.Arrays.copyOfRange(body, Math.min(1, body.length), body.length);
+        byte[] request = Arrays.copyOfRange(body, Math.min(1, body.length), body.length);
         Callback encoded = (error, response) -> {
             byte[] text = error == null ? response.toByteArray() : error.name().getBytes(StandardCharsets.UTF_8);
             callback.accept(ByteBuffer.allocate(1 + text.length).put(error == null ? DONE : REFUSED).put(text).array());

@@ -32,7 +32,7 @@ public final class BlockingCalls {
     /** Maximum number of concurrent calls. */
     static final int MAX_CALLS = 10_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockingCalls.class);
+    private static final Logger log = LoggerFactory.getLogger(BlockingCalls.class);
 
     private final StoreMember member;
     private final Tokens tokens;
@@ -100,7 +100,7 @@ public final class BlockingCalls {
             } catch (LocalClient.Failure e) {
                 fail(responses, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
-                LOG.error("Request failed", e);
+                log.error("Request failed", e);
                 fail(responses, "internal error");
             } finally {
                 free.release();

@@ -57,18 +57,18 @@ public final class ElectionService {
     private static MessageLite campaign(CampaignRequest request, LocalClient calls) {
         long lease = request.getLease() == 0 ? calls.grantLease(KeyQueue.LEASE_SECONDS) : request.getLease();
         KeyQueue queue = new KeyQueue(calls, request.getName());
-        KeyQueue.Place place = queue.enter(lease, request.getValue());
-        LeaderKey key = LeaderKey.newBuilder().setName(request.getName()).setKey(place.key())
-                .setRev(place.createRevision()).setLease(lease).build();
-        TxnResponse taken = place.taken();
+        KeyQueue.Entry entry = queue.enter(lease, request.getValue());
+        LeaderKey key = LeaderKey.newBuilder().setName(request.getName()).setKey(entry.key())
+                .setRev(entry.createRevision()).setLease(lease).build();
+        TxnResponse taken = entry.taken();
         try {
             if (!taken.getSucceeded()
                     && !taken.getResponses(0).getResponseRange().getKvs(0).getValue().equals(request.getValue())) {
                 proclaim(key, request.getValue(), calls);
             }
-            queue.awaitHead(place);
+            queue.awaitHead(entry);
         } catch (RuntimeException e) {
-            throw queue.leave(place, e);
+            throw queue.leave(entry, e);
         }
         return CampaignResponse.newBuilder().setHeader(taken.getHeader()).setLeader(key).build();
     }

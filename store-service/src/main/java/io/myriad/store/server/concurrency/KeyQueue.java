@@ -34,7 +34,7 @@ final class KeyQueue {
     private final ByteString prefix;
 
     /** An entry in the queue: its key, its create revision, and the response of the transaction that created it. */
-    record Place(ByteString key, long createRevision, TxnResponse taken) {}
+    record Entry(ByteString key, long createRevision, TxnResponse taken) {}
 
     /** @param name of the lock or election */
     KeyQueue(LocalClient calls, ByteString name) {
@@ -56,7 +56,7 @@ final class KeyQueue {
      * Enqueues a key for the lease, or finds its existing one. The transaction's second response is the head of the
      * queue.
      */
-    Place enter(long lease, ByteString value) {
+    Entry enter(long lease, ByteString value) {
         ByteString key = key(lease);
         RequestOp head = RequestOp.newBuilder().setRequestRange(head()).build();
         // Do not cancel this transaction: its outcome must be known so that the key can be deleted again.
@@ -69,19 +69,19 @@ final class KeyQueue {
         long created = taken.getSucceeded()
                 ? taken.getHeader().getRevision()
                 : taken.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
-        Place place = new Place(key, created, taken);
+        Entry entry = new Entry(key, created, taken);
         if (calls.isCancelled() && taken.getSucceeded()) {
-            throw leave(place, new CancellationException());
+            throw leave(entry, new CancellationException());
         }
-        return place;
+        return entry;
     }
 
     /**
      * Deletes a queue entry, even if the client has disconnected, and returns {@code reason} for the caller to throw.
      */
-    RuntimeException leave(Place place, RuntimeException reason) {
+    RuntimeException leave(Entry entry, RuntimeException reason) {
         try {
-            calls.uncancelled().delete(place.key);
+            calls.uncancelled().delete(entry.key);
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }
@@ -89,17 +89,17 @@ final class KeyQueue {
     }
 
     /** Whether an entry was at the head of the queue when it was enqueued. */
-    static boolean wasHead(Place place) {
-        RangeResponse head = place.taken.getResponses(1).getResponseRange();
-        return head.getKvsCount() == 0 || head.getKvs(0).getCreateRevision() == place.createRevision;
+    static boolean wasHead(Entry entry) {
+        RangeResponse head = entry.taken.getResponses(1).getResponseRange();
+        return head.getKvsCount() == 0 || head.getKvs(0).getCreateRevision() == entry.createRevision;
     }
 
     /** Waits until an entry is at the head of the queue. */
-    ResponseHeader awaitHead(Place place) {
+    ResponseHeader awaitHead(Entry entry) {
         while (true) {
             RangeResponse before = calls.range(whole().setSortOrder(RangeRequest.SortOrder.DESCEND)
                     .setSortTarget(RangeRequest.SortTarget.CREATE).setLimit(1)
-                    .setMaxCreateRevision(place.createRevision - 1).build());
+                    .setMaxCreateRevision(entry.createRevision - 1).build());
             if (before.getKvsCount() == 0) {
                 return before.getHeader();
             }

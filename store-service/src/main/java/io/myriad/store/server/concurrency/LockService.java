@@ -36,21 +36,21 @@ public final class LockService {
     private static MessageLite lock(LockRequest request, LocalClient calls) {
         long lease = request.getLease() == 0 ? calls.grantLease(KeyQueue.LEASE_SECONDS) : request.getLease();
         KeyQueue queue = new KeyQueue(calls, request.getName());
-        KeyQueue.Place place = queue.enter(lease, ByteString.EMPTY);
-        if (KeyQueue.wasHead(place)) {
-            return LockResponse.newBuilder().setHeader(place.taken().getHeader()).setKey(place.key()).build();
+        KeyQueue.Entry entry = queue.enter(lease, ByteString.EMPTY);
+        if (KeyQueue.wasHead(entry)) {
+            return LockResponse.newBuilder().setHeader(entry.taken().getHeader()).setKey(entry.key()).build();
         }
         try {
-            queue.awaitHead(place);
+            queue.awaitHead(entry);
         } catch (RuntimeException e) {
-            throw queue.leave(place, e);
+            throw queue.leave(entry, e);
         }
         // The lease may have expired during the wait.
-        RangeResponse own = calls.range(RangeRequest.newBuilder().setKey(place.key()).build());
+        RangeResponse own = calls.range(RangeRequest.newBuilder().setKey(entry.key()).build());
         if (own.getKvsCount() == 0) {
             throw new LocalClient.Failure("mutex: session is expired");
         }
-        return LockResponse.newBuilder().setHeader(own.getHeader()).setKey(place.key()).build();
+        return LockResponse.newBuilder().setHeader(own.getHeader()).setKey(entry.key()).build();
     }
 
     private static MessageLite unlock(UnlockRequest request, LocalClient calls) {

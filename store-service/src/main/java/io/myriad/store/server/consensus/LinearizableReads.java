@@ -17,30 +17,30 @@ import io.myriad.store.state.StoreError;
  */
 public final class LinearizableReads {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LinearizableReads.class);
+    private static final Logger log = LoggerFactory.getLogger(LinearizableReads.class);
 
-    private final ReplicatedLog log;
+    private final ReplicatedLog raftLog;
     private final LeaderRequests leaderRequests;
     private List<Consumer<@Nullable StoreError>> next = new ArrayList<>();
-    private boolean underWay;
+    private boolean inFlight;
 
-    public LinearizableReads(ReplicatedLog log, LeaderRequests leaderRequests) {
-        this.log = log;
+    public LinearizableReads(ReplicatedLog raftLog, LeaderRequests leaderRequests) {
+        this.raftLog = raftLog;
         this.leaderRequests = leaderRequests;
     }
 
     /** Calls back, on any thread, when a local read is linearizable, or with an error. */
     public void await(Consumer<@Nullable StoreError> callback) {
-        if (log.readsAreLocal()) {
+        if (raftLog.readsAreLocal()) {
             callback.accept(null);
             return;
         }
         synchronized (this) {
             next.add(callback);
-            if (underWay) {
+            if (inFlight) {
                 return;
             }
-            underWay = true;
+            inFlight = true;
         }
         round();
     }
@@ -49,13 +49,13 @@ public final class LinearizableReads {
         List<Consumer<@Nullable StoreError>> batch;
         synchronized (this) {
             if (next.isEmpty()) {
-                underWay = false;
+                inFlight = false;
                 return;
             }
             batch = next;
             next = new ArrayList<>();
         }
-        leaderRequests.ask(log::readIndex, error -> {
+        leaderRequests.ask(raftLog::readIndex, error -> {
             answer(batch, error);
             round();
         });
@@ -66,7 +66,7 @@ public final class LinearizableReads {
             try {
                 callback.accept(error);
             } catch (RuntimeException e) {
-                LOG.error("Read failed", e); // one failing callback must not fail the other reads
+                log.error("Read failed", e); // one failing callback must not fail the other reads
             }
         }
     }

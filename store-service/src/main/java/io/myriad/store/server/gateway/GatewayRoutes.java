@@ -22,7 +22,7 @@ public final class GatewayRoutes {
 
     private static final String PREFIX = "/v3/";
     /** The path prefix of older clients, which etcd still accepts. */
-    private static final String FORMER = "/v3beta/";
+    private static final String LEGACY_PREFIX = "/v3beta/";
 
     private final Map<String, Route> routes = new HashMap<>();
 
@@ -106,12 +106,12 @@ public final class GatewayRoutes {
 
     /** Whether a URI has one of the gateway's prefixes, even if no method matches. */
     public static boolean serves(String uri) {
-        return uri.startsWith(PREFIX) || uri.startsWith(FORMER);
+        return uri.startsWith(PREFIX) || uri.startsWith(LEGACY_PREFIX);
     }
 
     /** Returns the route for a path, or null if there is none. */
     @Nullable
     Route find(String path) {
-        return routes.get(path.startsWith(FORMER) ? PREFIX + path.substring(FORMER.length()) : path);
+        return routes.get(path.startsWith(LEGACY_PREFIX) ? PREFIX + path.substring(LEGACY_PREFIX.length()) : path);
     }
 }

@@ -3,6 +3,7 @@ package io.myriad.store.server.gateway;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
@@ -256,7 +257,7 @@ public final class JsonGateway {
         private void onLoop(Runnable task, @Nullable Object content) {
             try {
                 context.executor().execute(task);
-            } catch (java.util.concurrent.RejectedExecutionException e) {
+            } catch (RejectedExecutionException e) {
                 ReferenceCountUtil.release(content); // the endpoint is shutting down
             }
         }

@@ -35,7 +35,7 @@ public final class KvService {
 
     /** A range that may return more keys than this runs on a reader thread instead of the event loop. */
     private static final long MAX_KEYS_ON_EVENT_LOOP = 500;
-    private static final Logger LOG = LoggerFactory.getLogger(KvService.class);
+    private static final Logger log = LoggerFactory.getLogger(KvService.class);
 
     private final StoreMember member;
     private final Supplier<@Nullable Executor> currentLoop;
@@ -130,7 +130,7 @@ public final class KvService {
         try {
             reply = query.get();
         } catch (RuntimeException e) {
-            LOG.error("Read failed", e);
+            log.error("Read failed", e);
             responder.fail(Statuses.internal());
             return;
         }

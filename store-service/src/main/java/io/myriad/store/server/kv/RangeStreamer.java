@@ -34,7 +34,7 @@ final class RangeStreamer {
     private static final int MAX_CHUNK_KEYS = 8192;
     private static final byte[] NOTHING = new byte[0];
 
-    private static final Logger LOG = LoggerFactory.getLogger(RangeStreamer.class);
+    private static final Logger log = LoggerFactory.getLogger(RangeStreamer.class);
 
     private final StoreMember member;
     private final RangeQuery query;
@@ -95,7 +95,7 @@ final class RangeStreamer {
                 next();
             }
         } catch (RuntimeException e) {
-            LOG.error("Range stream failed", e);
+            log.error("Range stream failed", e);
             done = true;
             responses.onError(Statuses.internal());
         }

@@ -38,14 +38,14 @@ public final class LeaderLeases {
         ask(callback, () -> renew(id, 0, callback));
     }
 
-    /** @param takenBack the checkpoint of the lease that was reset for this renewal; 0 for none */
-    private void renew(long id, long takenBack, LeaseCalls.Callback callback) {
+    /** @param resetCheckpoint the checkpoint of the lease that was reset for this renewal; 0 for none */
+    private void renew(long id, long resetCheckpoint, LeaseCalls.Callback callback) {
         LeaseTable.Lease lease = machine.leases().get(id);
-        switch (clock.renew(id, takenBack, nanoTime.getAsLong())) {
+        switch (clock.renew(id, resetCheckpoint, nanoTime.getAsLong())) {
             case Renewal.Renewed renewed -> callback.done(lease == null ? 0 : lease.ttlSeconds());
             case Renewal.Gone gone -> callback.done(0);
             case Renewal.NotLeading notLeading -> callback.failed(StoreError.NOT_LEADER);
-            case Renewal.Checkpointed checkpointed -> checkpoints.takeBack(id, checkpointed.term(), error -> {
+            case Renewal.Checkpointed checkpointed -> checkpoints.reset(id, checkpointed.term(), error -> {
                 if (error != null) {
                     callback.failed(error);
                 } else {

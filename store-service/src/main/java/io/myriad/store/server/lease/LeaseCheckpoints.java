@@ -32,12 +32,12 @@ public final class LeaseCheckpoints {
     /** Maximum number of renewals waiting for an in-flight checkpoint. */
     static final int MAX_WAITING_RENEWALS = 10_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseCheckpoints.class);
+    private static final Logger log = LoggerFactory.getLogger(LeaseCheckpoints.class);
 
     private final LeaseClock clock;
     private final LongSupplier nanoTime;
     private final Proposer proposer;
-    private boolean underWay;
+    private boolean inFlight;
     private List<Runnable> waiting = new ArrayList<>();
 
     public LeaseCheckpoints(LeaseClock clock, LongSupplier nanoTime, Proposer proposer) {
@@ -51,11 +51,11 @@ public final class LeaseCheckpoints {
         LeaseClock.Checkpoint due;
         // Take the checkpoint and mark it as in flight atomically, so that a concurrent renewal sees both.
         synchronized (this) {
-            if (underWay) {
+            if (inFlight) {
                 return;
             }
             due = clock.dueCheckpoint(nanoTime.getAsLong(), MAX_LEASES);
-            underWay = !due.leases().isEmpty();
+            inFlight = !due.leases().isEmpty();
         }
         if (!due.leases().isEmpty()) {
             propose(due.term(), due.leases(), reply -> written(due.leases().size(), reply));
@@ -69,13 +69,13 @@ public final class LeaseCheckpoints {
     private void written(int leases, Reply reply) {
         List<Runnable> renewals;
         synchronized (this) {
-            underWay = false;
+            inFlight = false;
             renewals = waiting;
             waiting = new ArrayList<>();
         }
         renewals.forEach(Runnable::run);
         if (reply instanceof StoreError error) {
-            LOG.warn("Failed to checkpoint {} leases: {}", leases, error.text());
+            log.warn("Failed to checkpoint {} leases: {}", leases, error.text());
         } else if (leases == MAX_LEASES) {
             doWork();
         }
@@ -84,23 +84,23 @@ public final class LeaseCheckpoints {
     /**
      * Resets a lease's checkpoint asynchronously. The callback receives null when the reset is applied, or an error.
      */
-    void takeBack(long id, long term, Consumer<@Nullable StoreError> callback) {
+    void reset(long id, long term, Consumer<@Nullable StoreError> callback) {
         boolean refused;
         synchronized (this) {
-            refused = underWay && waiting.size() >= MAX_WAITING_RENEWALS;
-            if (underWay && !refused) {
-                waiting.add(() -> proposeToTakeBack(id, term, callback));
+            refused = inFlight && waiting.size() >= MAX_WAITING_RENEWALS;
+            if (inFlight && !refused) {
+                waiting.add(() -> proposeReset(id, term, callback));
                 return;
             }
         }
         if (refused) {
             callback.accept(StoreError.TOO_MANY_REQUESTS);
         } else {
-            proposeToTakeBack(id, term, callback);
+            proposeReset(id, term, callback);
         }
     }
 
-    private void proposeToTakeBack(long id, long term, Consumer<@Nullable StoreError> callback) {
+    private void proposeReset(long id, long term, Consumer<@Nullable StoreError> callback) {
         propose(term, List.of(new RemainingTime(id, 0)), reply -> callback.accept(
                 reply == StoreError.EARLIER_TERM
                         ? StoreError.NOT_LEADER

@@ -18,15 +18,15 @@ public final class AutoCompactor {
 
     private static final long BY_REVISIONS_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long LONGEST_PERIOD_NANOS = TimeUnit.HOURS.toNanos(1);
-    private static final int NOTES_PER_PERIOD = 10;
+    private static final int SAMPLES_PER_PERIOD = 10;
 
     private final @Nullable AutoCompaction policy;
     private final LongConsumer compact;
-    private final ArrayDeque<Note> notes = new ArrayDeque<>();
+    private final ArrayDeque<Sample> samples = new ArrayDeque<>();
     private long nextNanos;
     private boolean led;
 
-    private record Note(long nanos, long revision) {}
+    private record Sample(long nanos, long revision) {}
 
     /** @param compact receives the revision to compact at */
     public AutoCompactor(@Nullable AutoCompaction policy, LongConsumer compact) {
@@ -40,7 +40,7 @@ public final class AutoCompactor {
             return;
         }
         if (leading && !led) {
-            notes.clear();
+            samples.clear();
             nextNanos = nowNanos + (policy instanceof AutoCompaction.Revisions ? BY_REVISIONS_INTERVAL_NANOS : 0);
         }
         led = leading;
@@ -54,11 +54,11 @@ public final class AutoCompactor {
             }
             case AutoCompaction.Periodic byPeriod -> {
                 long period = byPeriod.retention().toNanos();
-                nextNanos = nowNanos + Math.min(period, LONGEST_PERIOD_NANOS) / NOTES_PER_PERIOD;
-                notes.add(new Note(nowNanos, view.revision()));
-                Note due = null;
-                for (Note oldest; (oldest = notes.peek()) != null && nowNanos - oldest.nanos >= period;) {
-                    due = notes.poll();
+                nextNanos = nowNanos + Math.min(period, LONGEST_PERIOD_NANOS) / SAMPLES_PER_PERIOD;
+                samples.add(new Sample(nowNanos, view.revision()));
+                Sample due = null;
+                for (Sample oldest; (oldest = samples.peek()) != null && nowNanos - oldest.nanos >= period;) {
+                    due = samples.poll();
                 }
                 if (due != null) {
                     compactAt(due.revision, view);

@@ -17,8 +17,8 @@ import io.myriad.store.server.options.CompactionPace;
  */
 public final class CompactionBatches implements AutoCloseable {
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final Logger LOG = LoggerFactory.getLogger(CompactionBatches.class);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Logger log = LoggerFactory.getLogger(CompactionBatches.class);
 
     private final IntPredicate removal;
     private final CompactionPace pace;
@@ -52,12 +52,12 @@ public final class CompactionBatches implements AutoCloseable {
             try {
                 more = removal.test(pace.batchVersions());
             } catch (RuntimeException | Error e) {
-                LOG.error("Failed to remove compacted versions", e);
+                log.error("Failed to remove compacted versions", e);
             }
             for (; !more && asked > 0; asked--) {
                 waiting.remove().run();
             }
-            LockSupport.parkNanos(this, more ? pace.restNanos() : LOOK_NANOS);
+            LockSupport.parkNanos(this, more ? pace.restNanos() : POLL_NANOS);
         }
     }
 

@@ -46,7 +46,7 @@ public final class CorruptionCheck {
 
     private static final int ANSWER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
     private static final RevisionStatus[] STATUSES = RevisionStatus.values();
-    private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
+    private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
 
     private final CorruptionChecks checks;
     private final long self;
@@ -58,7 +58,7 @@ public final class CorruptionCheck {
     private final Consumer<Consumer<@Nullable StoreError>> reads;
     private final LongConsumer alarm;
     private final LongSupplier nanoTime;
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final AtomicBoolean inFlight = new AtomicBoolean();
     private long nextNanos;
     private long nextCompactionNanos;
     private volatile long comparedCompaction;
@@ -119,12 +119,12 @@ public final class CorruptionCheck {
             for (Map.Entry<Long, Checksum> other : ask(own.revision()).entrySet()) {
                 Checksum theirs = other.getValue();
                 if (theirs.status != RevisionStatus.AVAILABLE || theirs.compacted != own.compactedRevision()) {
-                    LOG.warn(
+                    log.warn(
                             "Cannot compare with member {} at revision {}: {}, its compact revision {}, local compact revision {}",
                             hex(other.getKey()), own.revision(), theirs.status, theirs.compacted,
                             own.compactedRevision());
                 } else if (theirs.hash != own.hash()) {
-                    LOG.warn("Data inconsistency with member {} at revision {}: its checksum {}, local checksum {}",
+                    log.warn("Data inconsistency with member {} at revision {}: its checksum {}, local checksum {}",
                             hex(other.getKey()),
                             own.revision(), theirs.hash, own.hash());
                     differs = true;
@@ -157,7 +157,7 @@ public final class CorruptionCheck {
     }
 
     private void begin(boolean leading, Comparison comparison) {
-        if (!leading || !underWay.compareAndSet(false, true)) {
+        if (!leading || !inFlight.compareAndSet(false, true)) {
             return;
         }
         Thread.ofPlatform().name("store-corruption-check").daemon().start(() -> {
@@ -166,9 +166,9 @@ public final class CorruptionCheck {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                LOG.error("Corruption check failed", e);
+                log.error("Corruption check failed", e);
             } finally {
-                underWay.set(false);
+                inFlight.set(false);
             }
         });
     }
@@ -191,7 +191,7 @@ public final class CorruptionCheck {
         List<Long> corrupt = new ArrayList<>();
         if (after.revision() == before.revision() && after.compactedRevision() == before.compactedRevision()
                 && after.hash() != before.hash()) {
-            LOG.error("Local checksum at revision {} changed from {} to {}", before.revision(), before.hash(),
+            log.error("Local checksum at revision {} changed from {} to {}", before.revision(), before.hash(),
                     after.hash());
             corrupt.add(self);
         }
@@ -201,7 +201,7 @@ public final class CorruptionCheck {
             }
             if (theirs.newest > after.revision() || theirs.compacted > after.compactedRevision()
                     || theirs.compacted == before.compactedRevision() && theirs.hash != before.hash()) {
-                LOG.error(
+                log.error(
                         "Data inconsistency with member {} at revision {}: its revision {}, compact revision {}, checksum {}; "
                                 + "local {}, {}, {}",
                         hex(id), before.revision(), theirs.newest, theirs.compacted, theirs.hash,
@@ -245,7 +245,7 @@ public final class CorruptionCheck {
             }
             return;
         }
-        byHash.forEach((hash, ids) -> LOG.error("Checksum mismatch: {} at compact revision {} on members {}", hash,
+        byHash.forEach((hash, ids) -> log.error("Checksum mismatch: {} at compact revision {} on members {}", hash,
                 compacted, ids.stream().map(CorruptionCheck::hex).toList()));
         comparedCompaction = compacted;
         if (byHash.values().removeIf(ids -> ids.size() >= all / 2 + 1)) {
@@ -285,7 +285,7 @@ public final class CorruptionCheck {
                 // Reported below.
             }
             if (bytes == null || bytes.length != ANSWER_BYTES) {
-                LOG.warn("No checksum from member {} at revision {}", hex(each.getKey()), revision);
+                log.warn("No checksum from member {} at revision {}", hex(each.getKey()), revision);
                 continue;
             }
             ByteBuffer answer = ByteBuffer.wrap(bytes);

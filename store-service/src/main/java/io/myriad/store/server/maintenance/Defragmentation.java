@@ -25,10 +25,10 @@ public final class Defragmentation implements AutoCloseable {
      * Number of pages moved per step. Each step is a page file transaction with fsyncs on the same disk as the Raft
      * log.
      */
-    static final int PAGES_A_STEP = 128;
+    static final int PAGES_PER_STEP = 128;
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final Logger LOG = LoggerFactory.getLogger(Defragmentation.class);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Logger log = LoggerFactory.getLogger(Defragmentation.class);
 
     private final StateCheckpoint checkpoint;
     private final long bytesPerSecond;
@@ -71,14 +71,14 @@ public final class Defragmentation implements AutoCloseable {
     }
 
     private void run() {
-        long restNanos = LOOK_NANOS;
+        long restNanos = POLL_NANOS;
         while (!closed) {
             List<Runnable> askers = await(restNanos);
-            restNanos = LOOK_NANOS;
+            restNanos = POLL_NANOS;
             try {
                 if (!askers.isEmpty() || bytesPerSecond > 0 && checkpoint.isSparse()) {
                     Failpoint.DEFRAG_BEFORE_COPY.hit();
-                    int moved = checkpoint.moveTail(PAGES_A_STEP);
+                    int moved = checkpoint.moveTail(PAGES_PER_STEP);
                     movedPages += moved;
                     if (moved > 0) {
                         restNanos = bytesPerSecond == 0
@@ -90,7 +90,7 @@ public final class Defragmentation implements AutoCloseable {
                 }
             } catch (IOException | RuntimeException | Error e) {
                 if (!closed) {
-                    LOG.warn("Defragmentation failed: {}", e.toString());
+                    log.warn("Defragmentation failed: {}", e.toString());
                 }
                 finish(askers);
             }

@@ -28,7 +28,7 @@ public final class DiskSpace {
     /** At or above this, all writes are accepted again. */
     static final long ENOUGH_BYTES = 48L << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+    private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
 
     private final Path directory;
     private final LongSupplier usableBytes;
@@ -70,13 +70,13 @@ public final class DiskSpace {
         takesUpdates = usable >= UPDATE_BYTES;
         if (!low && usable < RESERVED_BYTES) {
             low = true;
-            LOG.error(
+            log.error(
                     "Low disk space in {}: {} MiB available, accepting only deletes and small updates until {} MiB are available",
                     directory,
                     usable >> 20, ENOUGH_BYTES >> 20);
         } else if (low && usable >= ENOUGH_BYTES) {
             low = false;
-            LOG.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);
+            log.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);
         }
     }
 

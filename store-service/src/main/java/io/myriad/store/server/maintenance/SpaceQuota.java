@@ -33,7 +33,7 @@ public final class SpaceQuota {
     /** Writes wait for a checkpoint above this percentage of the memory limit. */
     static final int TIGHT_PERCENT = 85;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SpaceQuota.class);
+    private static final Logger log = LoggerFactory.getLogger(SpaceQuota.class);
 
     private final long limitBytes;
     private final long memoryLimitBytes;
@@ -86,11 +86,11 @@ public final class SpaceQuota {
             return;
         }
         if (memoryBytes >= memoryLimitBytes / 100 * ROOM_PERCENT) {
-            LOG.warn(
+            log.warn(
                     "Memory quota of {} MiB exceeded, rejecting writes that add data: compact the history or raise the heap size",
                     memoryLimitBytes >> 20);
         } else {
-            LOG.warn("Quota of {} bytes exceeded, rejecting writes that add data", limitBytes);
+            log.warn("Quota of {} bytes exceeded, rejecting writes that add data", limitBytes);
         }
     }
 
@@ -115,9 +115,9 @@ public final class SpaceQuota {
         proposer.propose(Command.MEMBER_ALARM, request, reply -> {
             proposing.set(false);
             if (reply instanceof StoreError error) {
-                LOG.warn("Failed to update NOSPACE alarm: {}", error.text());
+                log.warn("Failed to update NOSPACE alarm: {}", error.text());
             } else if (action == AlarmRequest.AlarmAction.DEACTIVATE) {
-                LOG.info("Storage usage is below the quota again, accepting writes");
+                log.info("Storage usage is below the quota again, accepting writes");
             }
             then.run();
         });

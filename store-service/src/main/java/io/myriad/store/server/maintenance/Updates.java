@@ -13,7 +13,7 @@ import io.myriad.store.state.Operation;
 public final class Updates {
 
     /** Maximum growth of a value in an update; enough to mark an object for deletion. */
-    private static final int MARK_BYTES = 1024;
+    private static final int MAX_GROWTH_BYTES = 1024;
 
     private Updates() {}
 
@@ -22,7 +22,7 @@ public final class Updates {
         return switch (operation) {
             case Operation.Put put -> {
                 KeyVersion before = view.get(put.key());
-                yield before != null && put.value().length() <= before.size() + MARK_BYTES;
+                yield before != null && put.value().length() <= before.size() + MAX_GROWTH_BYTES;
             }
             case Operation.Txn txn -> areUpdates(txn.success(), view) && areUpdates(txn.failure(), view);
             case Operation.Range range -> true;

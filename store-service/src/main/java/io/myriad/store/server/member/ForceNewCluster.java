@@ -18,7 +18,7 @@ import io.myriad.store.state.StoreMachine;
 /** Implements {@code --force-new-cluster}: makes a member the only one of its cluster, with all its data. */
 public final class ForceNewCluster {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ForceNewCluster.class);
+    private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
 
     private ForceNewCluster() {}
 
@@ -36,7 +36,7 @@ public final class ForceNewCluster {
             ForceNewClusterLog.append(self.id(), raftDirectory, snapshots::appliedIndex, Command.FORCE_NEW_CLUSTER,
                     member);
         }
-        LOG.warn("Forced a new cluster with member {} as its only member",
+        log.warn("Forced a new cluster with member {} as its only member",
                 Long.toHexString(self.id()));
     }
 }

@@ -26,7 +26,7 @@ final class MemberSnapshots {
 
     private static final String MARK_FILE = "checkpoint";
     private static final String STATE_FILE = "state";
-    private static final Logger LOG = LoggerFactory.getLogger(MemberSnapshots.class);
+    private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
 
     private final StateCheckpoint checkpoint;
     private final DiskSpace disk;
@@ -48,7 +48,7 @@ final class MemberSnapshots {
                 Files.write(directory.resolve(MARK_FILE), ByteBuffer.allocate(Long.BYTES).putLong(index).array(),
                         StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE,
                         StandardOpenOption.DSYNC);
-                LOG.info("Saved snapshot at index {}", index);
+                log.info("Saved snapshot at index {}", index);
                 return new String[]{MARK_FILE, STATE_FILE};
             }
 

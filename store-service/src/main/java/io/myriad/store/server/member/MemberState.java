@@ -3,6 +3,7 @@ package io.myriad.store.server.member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -66,7 +67,7 @@ final class MemberState implements ReplicatedState {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            current = java.util.Objects.requireNonNull(applier);
+            current = Objects.requireNonNull(applier);
         }
         return current;
     }
@@ -133,12 +134,12 @@ final class MemberState implements ReplicatedState {
 
     @Override
     public void leading(long term) {
-        leaseClock.lead(machine.leases().all(), term, nanoTime.getAsLong());
+        leaseClock.promote(machine.leases().all(), term, nanoTime.getAsLong());
     }
 
     @Override
     public void following() {
-        leaseClock.follow();
+        leaseClock.demote();
     }
 
     @Override

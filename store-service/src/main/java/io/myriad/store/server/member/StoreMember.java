@@ -40,7 +40,7 @@ import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.cluster.Cluster;
 import io.myriad.store.server.cluster.ClusterChanges;
 import io.myriad.store.server.cluster.MembersFile;
-import io.myriad.store.server.consensus.IdleLog;
+import io.myriad.store.server.consensus.IdleLogTruncator;
 import io.myriad.store.server.consensus.LeaderRequests;
 import io.myriad.store.server.consensus.LeadershipTransfer;
 import io.myriad.store.server.consensus.LinearizableReads;
@@ -121,7 +121,7 @@ public final class StoreMember implements AutoCloseable {
     private final CorruptionCheck corruption;
     private final Thread ticker;
     private final DiskSpace disk;
-    private final IdleLog idleLog;
+    private final IdleLogTruncator idleLog;
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private final AtomicLong nextLeaseId;
     private volatile @Nullable String failure;
@@ -190,7 +190,7 @@ public final class StoreMember implements AutoCloseable {
                 (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.answer()), machine::view,
                 readers,
                 reads::await, this::raiseCorruption, nanoTime);
-        this.idleLog = new IdleLog(log::fileBytes, log::writtenBytes,
+        this.idleLog = new IdleLogTruncator(log::fileBytes, log::writtenBytes,
                 () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
                 nanoTime);
         cluster.onApplied();

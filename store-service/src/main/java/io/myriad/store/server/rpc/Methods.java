@@ -1,6 +1,8 @@
 package io.myriad.store.server.rpc;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
@@ -22,7 +24,7 @@ import io.myriad.store.wire.WireMessage;
  */
 public final class Methods {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Methods.class);
+    private static final Logger log = LoggerFactory.getLogger(Methods.class);
 
     private Methods() {}
 
@@ -69,9 +71,9 @@ public final class Methods {
     public static ServerServiceDefinition service(ServiceDescriptor generated, Map<String, Handler> handlers) {
         ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(generated.getName())
                 .setSchemaDescriptor(generated.getSchemaDescriptor());
-        Map<String, MethodDescriptor<byte[], WireMessage>> methods = new java.util.HashMap<>();
+        Map<String, MethodDescriptor<byte[], WireMessage>> methods = new HashMap<>();
         for (MethodDescriptor<?, ?> method : generated.getMethods()) {
-            String name = java.util.Objects.requireNonNull(method.getBareMethodName());
+            String name = Objects.requireNonNull(method.getBareMethodName());
             if (handlers.containsKey(name)) {
                 MethodDescriptor<byte[], WireMessage> raw = method.toBuilder(Marshallers.BYTES, Marshallers.MESSAGES)
                         .build();
@@ -81,7 +83,7 @@ public final class Methods {
         }
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.build());
         handlers.forEach((name, handler) -> {
-            MethodDescriptor<byte[], WireMessage> method = java.util.Objects.requireNonNull(methods.get(name), name);
+            MethodDescriptor<byte[], WireMessage> method = Objects.requireNonNull(methods.get(name), name);
             switch (handler) {
                 case Handler.OfUnary unary -> service.addMethod(method,
                         ServerCalls.asyncUnaryCall((request, observer) -> callUnary(unary.unary(), request, observer)));
@@ -107,7 +109,7 @@ public final class Methods {
         } catch (MalformedException e) {
             responder.fail(Statuses.invalid(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {
-            LOG.error("Request failed", e);
+            log.error("Request failed", e);
             responder.fail(Statuses.internal());
         }
     }

@@ -2,6 +2,7 @@ package io.myriad.store.server.rpc;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -25,7 +26,7 @@ public final class Statuses {
 
     /** The exception that ends a call with an error; shared, without a stack trace. */
     public static StatusException of(StoreError error) {
-        return java.util.Objects.requireNonNull(EXCEPTIONS.get(error));
+        return Objects.requireNonNull(EXCEPTIONS.get(error));
     }
 
     public static StatusException unimplemented(String what) {

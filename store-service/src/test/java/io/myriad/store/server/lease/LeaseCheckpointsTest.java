@@ -42,7 +42,7 @@ final class LeaseCheckpointsTest {
             });
 
     private void lead(int leases) {
-        clock.lead(List.of(), TERM, 0);
+        clock.promote(List.of(), TERM, 0);
         for (long id = 1; id <= leases; id++) {
             clock.granted(id, 100, 0);
         }
@@ -57,7 +57,7 @@ final class LeaseCheckpointsTest {
     private void renew(long id) {
         Renewal renewal = clock.renew(id, 0, now.get());
         assertThat(renewal).isInstanceOf(Renewal.Checkpointed.class);
-        checkpoints.takeBack(id, ((Renewal.Checkpointed) renewal).term(),
+        checkpoints.reset(id, ((Renewal.Checkpointed) renewal).term(),
                 error -> takenBack.add(Optional.ofNullable(error)));
     }
 
@@ -116,7 +116,7 @@ final class LeaseCheckpointsTest {
     @Test
     void whoDoesNotLeadProposesNothing() {
         lead(1);
-        clock.follow();
+        clock.demote();
         now.set(10 * SECOND);
         checkpoints.doWork();
         assertThat(proposed).isEmpty();

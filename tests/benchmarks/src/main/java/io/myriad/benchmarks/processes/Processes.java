@@ -33,7 +33,7 @@ public record Processes(Map<String, Long> pids) {
     }
 
     /** Returns the total CPU seconds of all processes. */
-    public double cpuSecondsInAll() throws IOException {
+    public double totalCpuSeconds() throws IOException {
         return cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
@@ -56,14 +56,14 @@ public record Processes(Map<String, Long> pids) {
     }
 
     /** Resets the peaks that {@link #memory} reports. */
-    public void forgetPeaks() throws IOException {
+    public void resetPeaks() throws IOException {
         for (long pid : pids.values()) {
             Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5");
         }
     }
 
     /** Returns the total resident memory of all processes. */
-    public Memory memoryInAll() throws IOException {
+    public Memory totalMemory() throws IOException {
         Collection<Memory> each = memory().values();
         return new Memory(each.stream().mapToLong(Memory::now).sum(), each.stream().mapToLong(Memory::peak).sum());
     }

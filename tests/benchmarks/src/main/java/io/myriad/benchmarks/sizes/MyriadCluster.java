@@ -1,6 +1,7 @@
 package io.myriad.benchmarks.sizes;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class MyriadCluster implements AutoCloseable {
                 pids.put(name, Long.parseLong(Files.readString(file).strip().split(" ")[0]));
             }
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
         return new Processes(pids);
     }

@@ -98,7 +98,7 @@ final class PodLoad {
         Watch watch = client.watch(ApiPath.of(Resources.PODS).in(NAMESPACE),
                 Selection.fields("status.phase=Running"), new WatchOptions("", false, 0), running);
         running.opened.join();
-        double cpuBefore = processes.cpuSecondsInAll();
+        double cpuBefore = processes.totalCpuSeconds();
         long start = System.nanoTime();
         List<CompletableFuture<ObjectNode>> created = new ArrayList<>();
         for (int i = 0; i < objects; i++) {
@@ -119,7 +119,7 @@ final class PodLoad {
             throw new IOException("the watch ended with " + running.uids.size() + " pods running", running.failure);
         }
         return new Outcome(running.uids.size(), (running.lastNanos - start) / 1e9,
-                processes.cpuSecondsInAll() - cpuBefore, bySecond);
+                processes.totalCpuSeconds() - cpuBefore, bySecond);
     }
 
     private static ObjectNode named(String apiVersion, String kind, String name) {

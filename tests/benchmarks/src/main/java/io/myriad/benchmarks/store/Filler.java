@@ -1,5 +1,6 @@
 package io.myriad.benchmarks.store;
 
+import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
@@ -30,7 +31,7 @@ final class Filler {
     /** Puts the given number of keys under a prefix. */
     static void fill(ManagedChannel channel, String prefix, long keys, int valueBytes) throws Exception {
         byte[] value = new byte[valueBytes];
-        new java.util.Random(7).nextBytes(value);
+        new Random(7).nextBytes(value);
         ByteString bytes = ByteString.copyFrom(value);
         transact(channel, keys, number -> RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder().setKey(key(prefix, number)).setValue(bytes)));

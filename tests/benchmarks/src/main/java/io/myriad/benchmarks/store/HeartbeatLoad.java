@@ -22,13 +22,13 @@ final class HeartbeatLoad implements Load.Run {
     public Map<Metric, Double> on(StoreCluster cluster) throws Exception {
         ManagedChannel channel = cluster.channel();
         try {
-            double cpuBefore = cluster.processes().cpuSecondsInAll();
+            double cpuBefore = cluster.processes().totalCpuSeconds();
             long end = System.nanoTime() + RENEWAL_SECONDS * 1_000_000_000L;
             Latencies latencies = puts.run(channel, () -> System.nanoTime() - end < 0);
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
             Metric.putLatencies(latencies, figures);
             figures.put(Metric.SERVER_MICROS,
-                    (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / latencies.size());
+                    (cluster.processes().totalCpuSeconds() - cpuBefore) * 1e6 / latencies.size());
             return figures;
         } finally {
             channel.shutdownNow();

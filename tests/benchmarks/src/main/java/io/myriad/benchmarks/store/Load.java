@@ -24,7 +24,7 @@ record Load(String name, int members, Map<Metric, Double> goals, Run run, int ro
     }
 
     /** Returns all workloads. */
-    static List<Load> all(Tool tool, Settings settings) {
+    static List<Load> all(EtcdBenchmarkTool tool, Settings settings) {
         Map<Metric, Double> put1 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.25, Metric.P99_MILLIS, 1);
         Map<Metric, Double> put3 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.35, Metric.P99_MILLIS, 1);
         Map<Metric, Double> range = goalsOf(Metric.RATE, 1.9, Metric.SERVER_MICROS, 0.3);
@@ -50,7 +50,7 @@ record Load(String name, int members, Map<Metric, Double> goals, Run run, int ro
                 new Load("memory", 1, goalsOf(Metric.MEMORY, 1.5, Metric.SECONDS, 1), new MemoryLoad(settings.keys()),
                         1),
                 new Load("defragment", 1, goalsOf(), new DefragmentLoad(settings.gigabytes()), 1),
-                new Load("holes", 1, goalsOf(), new HolesLoad(settings.gigabytes()), 1));
+                new Load("holes", 1, goalsOf(), new FragmentationLoad(settings.gigabytes()), 1));
     }
 
     private static Map<Metric, Double> goalsOf(Object... pairs) {

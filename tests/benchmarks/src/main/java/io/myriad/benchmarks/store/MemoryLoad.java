@@ -24,10 +24,10 @@ final class MemoryLoad implements Load.Run {
             channel.shutdownNow();
         }
         System.err.printf("   %-8s %d keys written: %d MiB resident%n", cluster.name(), keys,
-                cluster.processes().memoryInAll().now());
+                cluster.processes().totalMemory().now());
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         figures.put(Metric.SECONDS, cluster.restart());
-        figures.put(Metric.MEMORY, (double) cluster.processes().memoryInAll().now());
+        figures.put(Metric.MEMORY, (double) cluster.processes().totalMemory().now());
         return figures;
     }
 }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Reassembles the gRPC messages of each stream from their parts. */
-final class Messages implements BareCalls.Receiver {
+final class Messages implements RawGrpcClient.Receiver {
     /** Size of the gRPC message prefix: compressed flag (always 0 here) and length. */
     private static final int PREFIX_BYTES = 5;
 

@@ -17,11 +17,11 @@ enum Metric {
     SECONDS("s", false);
 
     private final String unit;
-    private final boolean moreIsBetter;
+    private final boolean higherIsBetter;
 
-    Metric(String unit, boolean moreIsBetter) {
+    Metric(String unit, boolean higherIsBetter) {
         this.unit = unit;
-        this.moreIsBetter = moreIsBetter;
+        this.higherIsBetter = higherIsBetter;
     }
 
     /** Records the median, 99th percentile and maximum latency. */
@@ -35,7 +35,7 @@ enum Metric {
         return unit;
     }
 
-    boolean moreIsBetter() {
-        return moreIsBetter;
+    boolean higherIsBetter() {
+        return higherIsBetter;
     }
 }

@@ -27,7 +27,7 @@ final class RangeLoad {
     /** Names of the stores that have already been filled. */
     private final Set<String> filled = new HashSet<>();
 
-    private static final class Counter implements BareCalls.Receiver {
+    private static final class Counter implements RawGrpcClient.Receiver {
         private long bytes;
         private int ended;
 
@@ -62,11 +62,11 @@ final class RangeLoad {
         byte[] request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(PREFIX))
                 .setRangeEnd(ByteString.copyFromUtf8("list0")).build().toByteArray();
         Counter counter = new Counter();
-        try (BareCalls calls = new BareCalls(cluster.port(), method, counter)) {
+        try (RawGrpcClient calls = new RawGrpcClient(cluster.port(), method, counter)) {
             Processes processes = cluster.processes();
-            processes.forgetPeaks();
-            long residentBefore = processes.memoryInAll().now();
-            double cpuBefore = processes.cpuSecondsInAll();
+            processes.resetPeaks();
+            long residentBefore = processes.totalMemory().now();
+            double cpuBefore = processes.totalCpuSeconds();
             long began = System.nanoTime();
             for (int i = 0; i < REQUESTS; i++) {
                 calls.call(request);
@@ -80,8 +80,8 @@ final class RangeLoad {
             }
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
             figures.put(Metric.MEGABYTES_PER_SECOND, counter.bytes / 1e6 / seconds);
-            figures.put(Metric.SERVER_MICROS, (processes.cpuSecondsInAll() - cpuBefore) * 1e6 / REQUESTS);
-            figures.put(Metric.EXTRA_MEMORY, (double) (processes.memoryInAll().peak() - residentBefore));
+            figures.put(Metric.SERVER_MICROS, (processes.totalCpuSeconds() - cpuBefore) * 1e6 / REQUESTS);
+            figures.put(Metric.EXTRA_MEMORY, (double) (processes.totalMemory().peak() - residentBefore));
             return figures;
         }
     }

@@ -31,8 +31,8 @@ final class Report {
     }
 
     private static String verdict(Metric metric, double ratio, double goal) {
-        boolean reached = metric.moreIsBetter() ? ratio >= goal : ratio <= goal;
-        return String.format(Locale.ROOT, "%s %.2f %s", metric.moreIsBetter() ? "≥" : "≤", goal,
+        boolean reached = metric.higherIsBetter() ? ratio >= goal : ratio <= goal;
+        return String.format(Locale.ROOT, "%s %.2f %s", metric.higherIsBetter() ? "≥" : "≤", goal,
                 reached ? "" : "missed");
     }
 

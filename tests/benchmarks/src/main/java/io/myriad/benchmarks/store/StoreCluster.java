@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -24,7 +25,7 @@ final class StoreCluster implements AutoCloseable {
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int STOP_SECONDS = 30;
     private static final String QUOTA = Long.toString(32L << 30);
-    private static final com.google.protobuf.ByteString PROBE = com.google.protobuf.ByteString.copyFromUtf8("probe");
+    private static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
     private final String name;
     private final List<List<String>> commands = new ArrayList<>();

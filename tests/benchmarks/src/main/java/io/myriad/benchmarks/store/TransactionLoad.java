@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -37,7 +38,7 @@ final class TransactionLoad implements Load.Run {
         this.connections = connections;
         this.total = total;
         byte[] bytes = new byte[valueBytes];
-        new java.util.Random(3).nextBytes(bytes);
+        new Random(3).nextBytes(bytes);
         this.value = ByteString.copyFrom(bytes);
     }
 
@@ -49,13 +50,13 @@ final class TransactionLoad implements Load.Run {
         for (int i = 0; i < connections; i++) {
             each.add(new Connection(cluster.port(), i, left, latencies));
         }
-        double cpuBefore = cluster.processes().cpuSecondsInAll();
+        double cpuBefore = cluster.processes().totalCpuSeconds();
         long began = System.nanoTime();
-        Together.run(each);
+        ParallelTasks.run(each);
         double seconds = (System.nanoTime() - began) / 1e9;
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         figures.put(Metric.RATE, total / seconds);
-        figures.put(Metric.SERVER_MICROS, (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / total);
+        figures.put(Metric.SERVER_MICROS, (cluster.processes().totalCpuSeconds() - cpuBefore) * 1e6 / total);
         Metric.putLatencies(latencies, figures);
         return figures;
     }
@@ -83,13 +84,13 @@ final class TransactionLoad implements Load.Run {
 
     /** A connection and the clients that share it. */
     private final class Connection implements Callable<Void>, Messages.Consumer {
-        private final BareCalls calls;
+        private final RawGrpcClient calls;
         private final AtomicInteger left;
         private final Latencies latencies;
         private final Map<Integer, Client> byStream = new HashMap<>();
 
         Connection(int port, int number, AtomicInteger left, Latencies latencies) throws IOException {
-            this.calls = new BareCalls(port, KVGrpc.getTxnMethod(), new Messages(this));
+            this.calls = new RawGrpcClient(port, KVGrpc.getTxnMethod(), new Messages(this));
             this.left = left;
             this.latencies = latencies;
             for (int i = number; i < clients; i += connections) {

@@ -39,17 +39,18 @@ final class WatchLoad implements Load.Run {
     public Map<Metric, Double> on(StoreCluster cluster) throws Exception {
         Events events = new Events();
         Answers answers = new Answers();
-        try (BareCalls watching = new BareCalls(cluster.port(), WatchGrpc.getWatchMethod(), new Messages(events));
-                BareCalls writing = new BareCalls(cluster.port(), KVGrpc.getPutMethod(), answers)) {
-            Together.run(List.of(() -> {
+        try (RawGrpcClient watching = new RawGrpcClient(cluster.port(), WatchGrpc.getWatchMethod(),
+                new Messages(events));
+                RawGrpcClient writing = new RawGrpcClient(cluster.port(), KVGrpc.getPutMethod(), answers)) {
+            ParallelTasks.run(List.of(() -> {
                 watch(watching);
                 while (events.created < watchers) {
                     watching.read();
                 }
                 return null;
             }));
-            double cpuBefore = cluster.processes().cpuSecondsInAll();
-            Together.run(List.of(() -> {
+            double cpuBefore = cluster.processes().totalCpuSeconds();
+            ParallelTasks.run(List.of(() -> {
                 while (events.latencies.size() < puts) {
                     watching.read();
                 }
@@ -65,12 +66,12 @@ final class WatchLoad implements Load.Run {
             }));
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
             Metric.putLatencies(events.latencies, figures);
-            figures.put(Metric.SERVER_MICROS, (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / puts);
+            figures.put(Metric.SERVER_MICROS, (cluster.processes().totalCpuSeconds() - cpuBefore) * 1e6 / puts);
             return figures;
         }
     }
 
-    private void watch(BareCalls calls) throws IOException {
+    private void watch(RawGrpcClient calls) throws IOException {
         int[] opened = new int[streams];
         for (int i = 0; i < streams; i++) {
             opened[i] = calls.begin();
@@ -83,7 +84,7 @@ final class WatchLoad implements Load.Run {
         }
     }
 
-    private void put(BareCalls calls) throws IOException {
+    private void put(RawGrpcClient calls) throws IOException {
         long began = System.nanoTime();
         for (int i = 0; i < puts; i++) {
             long due = began + i * 1_000_000_000L / putsPerSecond;
@@ -120,7 +121,7 @@ final class WatchLoad implements Load.Run {
     }
 
     /** Only counts the responses to puts; a failed put shows up as a missing event. */
-    private static final class Answers implements BareCalls.Receiver {
+    private static final class Answers implements RawGrpcClient.Receiver {
         private int ended;
 
         @Override

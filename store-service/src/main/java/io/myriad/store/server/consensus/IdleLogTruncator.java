@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * Truncates the log to the last checkpoint when the store has been idle for a while. Otherwise the log is truncated by
  * number of entries, which a few large values do not reach.
  */
-public final class IdleLog {
+public final class IdleLogTruncator {
 
     /** Smaller logs are not truncated. */
     static final long WORTHWHILE_BYTES = 16L << 20;
@@ -25,7 +25,7 @@ public final class IdleLog {
     private final BooleanSupplier needed;
     private final Runnable release;
     private final LongSupplier nanoTime;
-    private long lookedNanos;
+    private long checkedNanos;
     private long writtenBytes;
 
     /**
@@ -34,23 +34,24 @@ public final class IdleLog {
      * @param needed whether to keep the log because a follower could catch up from it more cheaply than from a snapshot
      * @param release writes a snapshot and truncates the log before it
      */
-    public IdleLog(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed, Runnable release,
+    public IdleLogTruncator(LongSupplier fileBytes, LongSupplier allWrittenBytes, BooleanSupplier needed,
+            Runnable release,
             LongSupplier nanoTime) {
         this.fileBytes = fileBytes;
         this.allWrittenBytes = allWrittenBytes;
         this.needed = needed;
         this.release = release;
         this.nanoTime = nanoTime;
-        this.lookedNanos = nanoTime.getAsLong();
+        this.checkedNanos = nanoTime.getAsLong();
     }
 
     /** To be called several times a second. */
     public void doWork() {
         long now = nanoTime.getAsLong();
-        if (now - lookedNanos < INTERVAL_NANOS) {
+        if (now - checkedNanos < INTERVAL_NANOS) {
             return;
         }
-        lookedNanos = now;
+        checkedNanos = now;
         long before = writtenBytes;
         writtenBytes = allWrittenBytes.getAsLong();
         if (writtenBytes - before < IDLE_BYTES && fileBytes.getAsLong() >= WORTHWHILE_BYTES

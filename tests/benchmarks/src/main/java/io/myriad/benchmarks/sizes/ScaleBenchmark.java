@@ -17,7 +17,7 @@ import io.myriad.control.client.KubeConfig;
 import io.myriad.testing.Directories;
 
 /** The scale test, started by {@code tests/benchmarks/first-sizes}. The script documents its usage. */
-final class FirstSizes {
+final class ScaleBenchmark {
     /** Time allowed for the processes to release memory after the load. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
     /**
@@ -33,7 +33,7 @@ final class FirstSizes {
     private final Report report = new Report();
     private final MyriadCluster cluster;
 
-    private FirstSizes(Settings settings, Path checkout, Path work) {
+    private ScaleBenchmark(Settings settings, Path checkout, Path work) {
         this.settings = settings;
         this.work = work;
         this.cluster = new MyriadCluster(checkout.resolve("myriad"), work.resolve("home"));
@@ -49,7 +49,8 @@ final class FirstSizes {
             System.exit(2);
             return;
         }
-        FirstSizes run = new FirstSizes(settings, Path.of(arguments[0]), Files.createTempDirectory("first-sizes"));
+        ScaleBenchmark run = new ScaleBenchmark(settings, Path.of(arguments[0]),
+                Files.createTempDirectory("first-sizes"));
         // Clean up on any exit, including Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(run::end, "end"));
         try {
@@ -65,7 +66,7 @@ final class FirstSizes {
         progress("creating a cluster with " + settings.nodes() + " nodes");
         List<String> flags = new ArrayList<>(List.of("--nodes", Integer.toString(settings.nodes())));
         flags.addAll(settings.createFlags());
-        MemoryWatch memory = MemoryWatch.start(cluster);
+        MemoryMonitor memory = MemoryMonitor.start(cluster);
         double seconds = cluster.create(flags.toArray(String[]::new));
         report.created(settings.nodes(), seconds, cluster.processes().memory());
         Jvms jvms = new Jvms(cluster.processes(), work);
@@ -80,7 +81,7 @@ final class FirstSizes {
         }
         if (settings.restart()) {
             progress("stopping and starting the cluster");
-            report.restarted(cluster.restart(), cluster.processes().cpuSecondsInAll());
+            report.restarted(cluster.restart(), cluster.processes().totalCpuSeconds());
         }
         if (settings.keep()) {
             progress("left running: KUBECONFIG=" + cluster.kubeconfig() + " MYRIAD_HOME=" + work.resolve("home"));
@@ -113,7 +114,7 @@ final class FirstSizes {
             }
         }
         Thread.sleep(SETTLING.minus(CALM));
-        long resident = processes.memoryInAll().now();
+        long resident = processes.totalMemory().now();
         long live = jvms.liveMebibytes();
         report.rested(resident, live, cores(processes, AT_REST));
     }

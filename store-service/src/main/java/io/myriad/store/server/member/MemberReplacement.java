@@ -28,9 +28,9 @@ import io.myriad.store.state.StoreError;
  * {@code member add}. It must not keep its ID, because it no longer knows the entries that it acknowledged and the
  * votes that it cast.
  */
-public final class Succession {
+public final class MemberReplacement {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
+    private static final Logger log = LoggerFactory.getLogger(MemberReplacement.class);
     /** Enough for an election, in case the lost member was the leader. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long RETRY_MILLIS = 100;
@@ -39,7 +39,7 @@ public final class Succession {
     private final @Nullable SslContext tls;
     private MemberListResponse cluster;
 
-    private Succession(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls) {
+    private MemberReplacement(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls) {
         this.cluster = cluster;
         this.urls = urls;
         this.tls = tls;
@@ -56,10 +56,10 @@ public final class Succession {
      */
     public static MemberListResponse begin(MemberListResponse cluster, List<String> urls, @Nullable SslContext tls)
             throws IOException, InterruptedException {
-        Succession succession = new Succession(cluster, urls, tls);
+        MemberReplacement succession = new MemberReplacement(cluster, urls, tls);
         Member present = succession.present();
         if (present != null && present.getClientURLsCount() > 0) {
-            LOG.warn("Member {} has lost its data, replacing it", Long.toHexString(present.getID()));
+            log.warn("Member {} has lost its data, replacing it", Long.toHexString(present.getID()));
             succession.change(Command.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(present.getID()).build());
         }
         if (succession.present() == null) {

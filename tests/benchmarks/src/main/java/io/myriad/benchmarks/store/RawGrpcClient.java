@@ -22,7 +22,7 @@ import io.grpc.MethodDescriptor;
  *
  * <p>One thread reads; any thread may send.
  */
-final class BareCalls implements AutoCloseable {
+final class RawGrpcClient implements AutoCloseable {
     private static final int WINDOW_BYTES = 4 << 20;
     private static final int INITIAL_WINDOW_BYTES = 65_535;
     private static final int FRAME_HEADER_BYTES = 9;
@@ -76,7 +76,7 @@ final class BareCalls implements AutoCloseable {
 
     private record Message(int stream, byte[] bytes, boolean last) {}
 
-    BareCalls(int port, MethodDescriptor<?, ?> method, Receiver receiver) throws IOException {
+    RawGrpcClient(int port, MethodDescriptor<?, ?> method, Receiver receiver) throws IOException {
         this.receiver = receiver;
         headers = firstHeaders("127.0.0.1:" + port, "/" + method.getFullMethodName());
         channel = SocketChannel.open(new InetSocketAddress("127.0.0.1", port));

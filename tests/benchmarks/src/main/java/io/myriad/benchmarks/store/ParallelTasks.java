@@ -8,10 +8,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the tasks of a workload in parallel, each on its own thread. */
-final class Together {
+final class ParallelTasks {
     private static final long LIMIT_SECONDS = 300;
 
-    private Together() {}
+    private ParallelTasks() {}
 
     /** Waits until all tasks have finished. Throws if one fails or times out. */
     static void run(List<? extends Callable<Void>> parts) throws Exception {

@@ -10,9 +10,9 @@ import io.myriad.api.schema.ObjectType;
  * request.
  */
 @FunctionalInterface
-public interface Versions {
+public interface VersionConverter {
     /** The converter for kinds with a single version. Managed fields of any other version are dropped. */
-    Versions ONE = (object, apiVersion) -> null;
+    VersionConverter ONE = (object, apiVersion) -> null;
 
     /**
      * An object and its type in one API version.

@@ -21,7 +21,7 @@ import io.myriad.api.value.JsonValues;
  * Validates values against a schema: types, limits, patterns, formats, required fields, and combined schemas, with
  * the errors of kube-openapi's validator. Immutable and thread-safe; patterns are matched in linear time.
  */
-public final class ValueRules {
+public final class SchemaValidator {
     private static final String WHERE = " in body ";
     /** Maximum number of {@link io.myriad.api.regex.Regex} steps for validating one object. */
     private static final long MAX_PATTERN_STEPS = 300_000_000;
@@ -30,19 +30,19 @@ public final class ValueRules {
     private final Set<String> types;
     private final boolean nullable;
     private final String format;
-    private final Map<String, ValueRules> properties = new LinkedHashMap<>();
-    private final @Nullable ValueRules items;
-    private final @Nullable ValueRules additional;
+    private final Map<String, SchemaValidator> properties = new LinkedHashMap<>();
+    private final @Nullable SchemaValidator items;
+    private final @Nullable SchemaValidator additional;
     private final boolean closed;
     private final List<String> required;
     private final List<JsonNode> permitted = new ArrayList<>();
     private final String pattern;
-    private final List<ValueRules> allOf;
-    private final List<ValueRules> anyOf;
-    private final List<ValueRules> oneOf;
-    private final @Nullable ValueRules not;
+    private final List<SchemaValidator> allOf;
+    private final List<SchemaValidator> anyOf;
+    private final List<SchemaValidator> oneOf;
+    private final @Nullable SchemaValidator not;
 
-    private ValueRules(JsonNode schema) {
+    private SchemaValidator(JsonNode schema) {
         this.schema = schema;
         String type = schema.path("type").stringValue("");
         boolean intOrString = schema.path("x-kubernetes-int-or-string").booleanValue(false);
@@ -52,7 +52,7 @@ public final class ValueRules {
         this.nullable = schema.path("nullable").booleanValue(false);
         String named = schema.path("format").stringValue("");
         this.format = Formats.isKnown(named, type) ? named : "";
-        schema.path("properties").forEachEntry((name, property) -> properties.put(name, new ValueRules(property)));
+        schema.path("properties").forEachEntry((name, property) -> properties.put(name, new SchemaValidator(property)));
         this.items = below(schema.path("items"));
         JsonNode additionalProperties = schema.path("additionalProperties");
         this.additional = below(additionalProperties);
@@ -67,28 +67,28 @@ public final class ValueRules {
     }
 
     /** Compiles a schema. Its patterns are compiled on use; an invalid pattern matches nothing. */
-    public static ValueRules of(JsonNode schema) {
-        return new ValueRules(schema);
+    public static SchemaValidator of(JsonNode schema) {
+        return new SchemaValidator(schema);
     }
 
-    private static @Nullable ValueRules below(JsonNode schema) {
-        return schema.isObject() ? new ValueRules(schema) : null;
+    private static @Nullable SchemaValidator below(JsonNode schema) {
+        return schema.isObject() ? new SchemaValidator(schema) : null;
     }
 
-    private static List<ValueRules> all(JsonNode schemas) {
-        List<ValueRules> rules = new ArrayList<>(schemas.size());
-        schemas.forEach(one -> rules.add(new ValueRules(one)));
+    private static List<SchemaValidator> all(JsonNode schemas) {
+        List<SchemaValidator> rules = new ArrayList<>(schemas.size());
+        schemas.forEach(one -> rules.add(new SchemaValidator(one)));
         return List.copyOf(rules);
     }
 
     /** Returns the rules of a field, or null if it has none. */
-    public @Nullable ValueRules field(String name) {
-        ValueRules property = properties.get(name);
+    public @Nullable SchemaValidator field(String name) {
+        SchemaValidator property = properties.get(name);
         return property != null ? property : additional;
     }
 
     @Nullable
-    ValueRules items() {
+    SchemaValidator items() {
         return items;
     }
 
@@ -98,17 +98,17 @@ public final class ValueRules {
     }
 
     /** Validates a value with ratcheting: errors in unchanged values are ignored. */
-    List<FieldError> check(JsonNode value, String path, Supplier<Correlated> change) {
+    List<FieldError> check(JsonNode value, String path, Supplier<CorrelatedObject> change) {
         List<FieldError> errors = check(value, path);
         return errors.isEmpty() ? errors : errors(value, path, change.get());
     }
 
-    private List<FieldError> errors(JsonNode value, String path, @Nullable Correlated change) {
+    private List<FieldError> errors(JsonNode value, String path, @Nullable CorrelatedObject change) {
         Findings findings = new Findings(new RegexSession(new PatternBudget()));
         try {
             check(value, path, change, findings);
             return findings.errors;
-        } catch (PatternBudget.ExceededException tooMuch) {
+        } catch (PatternBudget.ExceededException e) {
             return List.of(FieldError.forbidden(place(path),
                     "matching the patterns of the schema exceeds the work limit; use shorter values"));
         }
@@ -156,7 +156,7 @@ public final class ValueRules {
     }
 
     /** @param change the value paired with its old value; null to disable ratcheting */
-    private void check(JsonNode value, String path, @Nullable Correlated change, Findings into) {
+    private void check(JsonNode value, String path, @Nullable CorrelatedObject change, Findings into) {
         int before = into.errors.size();
         checkAll(value, path, change, into);
         if (change != null && into.errors.size() > before && change.isUnchanged()) {
@@ -164,7 +164,7 @@ public final class ValueRules {
         }
     }
 
-    private void checkAll(JsonNode value, String path, @Nullable Correlated change, Findings into) {
+    private void checkAll(JsonNode value, String path, @Nullable CorrelatedObject change, Findings into) {
         checkType(value, path, into);
         if (!permitted.isEmpty() && permitted.stream().noneMatch(one -> JsonValues.equal(one, value))) {
             into.errors.add(FieldError.notSupported(place(path), shown(value), permitted.stream()
@@ -255,8 +255,8 @@ public final class ValueRules {
             if (!into.patterns.matcher(pattern, text).find()) {
                 invalid(path, text, "should match '" + pattern + "'", into);
             }
-        } catch (IllegalArgumentException malformed) {
-            invalid(path, text, "should match '" + pattern + ", but pattern is invalid: " + malformed.getMessage()
+        } catch (IllegalArgumentException e) {
+            invalid(path, text, "should match '" + pattern + ", but pattern is invalid: " + e.getMessage()
                     + "'", into);
         }
     }
@@ -291,7 +291,7 @@ public final class ValueRules {
         try {
             long whole = number.longValueExact();
             return !format.equals("int32") || whole == (int) whole;
-        } catch (ArithmeticException none) {
+        } catch (ArithmeticException e) {
             return false;
         }
     }
@@ -305,7 +305,7 @@ public final class ValueRules {
         into.errors.add(FieldError.invalid(place(path), value, path + WHERE + what));
     }
 
-    private void checkArray(JsonNode value, String path, @Nullable Correlated change, Findings into) {
+    private void checkArray(JsonNode value, String path, @Nullable CorrelatedObject change, Findings into) {
         if (items != null) {
             for (int i = 0; i < value.size(); i++) {
                 items.check(value.get(i), path + "[" + i + "]", change == null ? null : change.element(i), into);
@@ -322,7 +322,7 @@ public final class ValueRules {
         into.matches++;
     }
 
-    private void checkObject(JsonNode value, String path, @Nullable Correlated change, Findings into) {
+    private void checkObject(JsonNode value, String path, @Nullable CorrelatedObject change, Findings into) {
         JsonNode min = schema.get("minProperties");
         if (min != null && value.size() < min.longValue(0)) {
             invalid(path, value.size(), "should have at least " + min.longValue(0) + " properties", into);
@@ -333,7 +333,7 @@ public final class ValueRules {
         }
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             String below = path.isEmpty() ? entry.getKey() : path + "." + entry.getKey();
-            ValueRules rules = field(entry.getKey());
+            SchemaValidator rules = field(entry.getKey());
             if (rules != null) {
                 rules.check(entry.getValue(), below, change == null ? null : change.field(entry.getKey()),
                         into);
@@ -353,7 +353,7 @@ public final class ValueRules {
     private void combinations(JsonNode value, String path, Findings into) {
         if (!anyOf.isEmpty()) {
             Findings best = null;
-            for (ValueRules alternative : anyOf) {
+            for (SchemaValidator alternative : anyOf) {
                 Findings found = alternative.findings(value, path, into);
                 if (found.errors.isEmpty()) {
                     best = found;
@@ -370,7 +370,7 @@ public final class ValueRules {
             oneOf(value, path, into);
         }
         int valid = 0;
-        for (ValueRules part : allOf) {
+        for (SchemaValidator part : allOf) {
             Findings found = part.findings(value, path, into);
             valid += found.errors.isEmpty() ? 1 : 0;
             into.merge(found);
@@ -387,7 +387,7 @@ public final class ValueRules {
     private void oneOf(JsonNode value, String path, Findings into) {
         Findings best = null;
         int valid = 0;
-        for (ValueRules alternative : oneOf) {
+        for (SchemaValidator alternative : oneOf) {
             Findings found = alternative.findings(value, path, into);
             if (found.errors.isEmpty()) {
                 valid++;

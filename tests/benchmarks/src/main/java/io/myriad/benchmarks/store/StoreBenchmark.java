@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The command {@code tests/benchmarks/store}. */
-public final class StoreNumbers {
+public final class StoreBenchmark {
 
     /** Unmeasured rounds that let the JIT compiler warm up the store. */
     private static final int WARM_UP_ROUNDS = 4;
 
-    private StoreNumbers() {}
+    private StoreBenchmark() {}
 
     /** Runs the workloads and prints the results. */
     public static void main(String[] arguments) throws Exception {
@@ -26,7 +26,7 @@ public final class StoreNumbers {
             return;
         }
         Report report = new Report();
-        for (Load load : Load.all(new Tool(settings.peers().resolve("bin/benchmark")), settings)) {
+        for (Load load : Load.all(new EtcdBenchmarkTool(settings.peers().resolve("bin/benchmark")), settings)) {
             if (settings.only().isEmpty() || settings.only().contains(load.name())) {
                 System.err.println(load.name() + " ...");
                 measure(load, settings, report);
@@ -46,10 +46,10 @@ public final class StoreNumbers {
             Map<Metric, List<Double>> ofMyriad = new EnumMap<>(Metric.class);
             for (int round = warm ? -WARM_UP_ROUNDS : 0; round < rounds; round++) {
                 for (StoreCluster cluster : both) {
-                    Duration before = ownProcessorTime();
+                    Duration before = ownCpuTime();
                     Map<Metric, Double> outcome = load.run().on(cluster);
                     System.err.printf("   %-8s %s, this process took %d ms of CPU%s%n", cluster.name(), outcome,
-                            ownProcessorTime().minus(before).toMillis(), round < 0 ? " (warming up)" : "");
+                            ownCpuTime().minus(before).toMillis(), round < 0 ? " (warming up)" : "");
                     if (round >= 0) {
                         Map<Metric, List<Double>> figures = cluster == etcd ? ofEtcd : ofMyriad;
                         outcome.forEach((metric, value) -> figures
@@ -65,7 +65,7 @@ public final class StoreNumbers {
      * Returns the CPU time of this process, which the load generators take from the store under test. It excludes
      * etcd's {@code benchmark}, which is a separate process.
      */
-    private static Duration ownProcessorTime() {
+    private static Duration ownCpuTime() {
         return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 

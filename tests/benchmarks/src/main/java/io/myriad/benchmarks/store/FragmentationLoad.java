@@ -14,7 +14,7 @@ import io.myriad.store.api.StatusRequest;
 import io.myriad.store.api.StatusResponse;
 
 /** Measures puts at a steady rate into a file that is half free pages, compared with a file a tenth of its size. */
-final class HolesLoad implements Load.Run {
+final class FragmentationLoad implements Load.Run {
     private static final int VALUE_BYTES = 8192;
     private static final SteadyPuts PUTS = new SteadyPuts(1000, 1000, 1024);
     private static final long MEASURED_NANOS = 30_000_000_000L;
@@ -23,7 +23,7 @@ final class HolesLoad implements Load.Run {
 
     private final long keys;
 
-    HolesLoad(int gigabytes) {
+    FragmentationLoad(int gigabytes) {
         keys = gigabytes * 1_000_000_000L / VALUE_BYTES;
     }
 

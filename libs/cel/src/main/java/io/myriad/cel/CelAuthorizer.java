@@ -1,7 +1,7 @@
 package io.myriad.cel;
 
 /** Authorization checks for a user, which expressions make through the {@code authorizer} variable. Thread-safe. */
-public interface Access {
+public interface CelAuthorizer {
     /**
      * The attributes of an authorization check.
      *
@@ -14,7 +14,7 @@ public interface Access {
      * @param fieldSelector the field selector, or empty
      * @param path the URL path of a non-resource request; otherwise empty
      */
-    record Question(String verb, String group, String resource, String subresource, String namespace, String name,
+    record Attributes(String verb, String group, String resource, String subresource, String namespace, String name,
             String fieldSelector, String path) {}
 
     /**
@@ -23,11 +23,11 @@ public interface Access {
      * @param reason the reason for the decision, or empty
      * @param error the error that occurred during authorization, or empty
      */
-    record Answer(boolean allowed, String reason, String error) {}
+    record Decision(boolean allowed, String reason, String error) {}
 
     /** Checks whether the user is authorized for a request. */
-    Answer check(Question question);
+    Decision check(Attributes question);
 
     /** Returns the authorizer for a service account. */
-    Access ofServiceAccount(String namespace, String name);
+    CelAuthorizer ofServiceAccount(String namespace, String name);
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class RecentTextsTest {
+class StringCacheTest {
     @Test
     void readersOfTheSameBytesShareTheText() {
         byte[] object = bytes("..kube-system..kube-system..");

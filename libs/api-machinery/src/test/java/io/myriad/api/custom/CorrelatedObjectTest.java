@@ -12,7 +12,7 @@ import io.myriad.api.FieldError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A schema that became stricter, and changes of an object from before; the verdicts are those of the real server v1.37.2. */
-class CorrelatedTest {
+class CorrelatedObjectTest {
     private static final String OLD = """
             {"size": 5, "list": [{"v": 50}, {"v": 1}], "map": [{"k": "a", "v": 50}, {"k": "b", "v": 1}],
              "dict": {"q[x]": "LONG", "b": "x"}, "inner": {"a": 1, "b": 2}}""";

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  * A direct-mapped cache of values keyed by byte sequences: an entry replaces another in the same slot. Slots are
  * accessed without synchronization, because entries are immutable and a lost one is recomputed.
  */
-final class RecentValues<T> {
+final class DirectMappedCache<T> {
     private record Entry<T>(byte[] bytes, T value) {}
 
     private final @Nullable Entry<T>[] entries;
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    RecentValues(int places) {
+    DirectMappedCache(int places) {
         this.entries = new Entry[places];
     }
 

@@ -17,12 +17,12 @@ import io.myriad.api.value.JsonValues;
  * correlated by name, and list elements by their {@code map} keys, never by index. A value that cannot be correlated is
  * unchanged if its nearest correlated ancestor is. Not thread-safe.
  */
-public final class Correlated {
+public final class CorrelatedObject {
     private final JsonNode value;
     private final JsonNode old;
     private final Structural schema;
-    private final @Nullable Correlated nearest;
-    private @Nullable Correlated uncorrelated;
+    private final @Nullable CorrelatedObject nearest;
+    private @Nullable CorrelatedObject uncorrelated;
     private @Nullable Map<List<Object>, JsonNode> oldElements;
     private @Nullable Boolean unchanged;
 
@@ -31,11 +31,11 @@ public final class Correlated {
      * @param old the old value
      * @param schema the schema of both
      */
-    public Correlated(JsonNode value, JsonNode old, Structural schema) {
+    public CorrelatedObject(JsonNode value, JsonNode old, Structural schema) {
         this(value, old, schema, null);
     }
 
-    private Correlated(JsonNode value, JsonNode old, Structural schema, @Nullable Correlated nearest) {
+    private CorrelatedObject(JsonNode value, JsonNode old, Structural schema, @Nullable CorrelatedObject nearest) {
         this.value = value;
         this.old = old;
         this.schema = schema;
@@ -43,25 +43,25 @@ public final class Correlated {
     }
 
     /** Returns the correlation for a field of this object. */
-    public Correlated field(String name) {
+    public CorrelatedObject field(String name) {
         return below(value.get(name), old.get(name), schema.field(name));
     }
 
     /** Returns the correlation for an element of this list. */
-    public Correlated element(int index) {
+    public CorrelatedObject element(int index) {
         JsonNode element = value.get(index);
         return below(element, element == null || nearest != null ? null : oldElement(element), schema.items());
     }
 
-    private Correlated below(@Nullable JsonNode now, @Nullable JsonNode before, @Nullable Structural part) {
+    private CorrelatedObject below(@Nullable JsonNode now, @Nullable JsonNode before, @Nullable Structural part) {
         if (nearest != null) {
             return this;
         }
         if (now != null && before != null && part != null) {
-            return new Correlated(now, before, part);
+            return new CorrelatedObject(now, before, part);
         }
         if (uncorrelated == null) {
-            uncorrelated = new Correlated(value, old, schema, this);
+            uncorrelated = new CorrelatedObject(value, old, schema, this);
         }
         return uncorrelated;
     }

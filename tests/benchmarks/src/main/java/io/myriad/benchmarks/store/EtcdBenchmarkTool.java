@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import io.grpc.ManagedChannel;
 
 /** Runs etcd's {@code benchmark} tool and parses its output. */
-final class Tool {
+final class EtcdBenchmarkTool {
     private static final Pattern RATE = Pattern.compile("Requests/sec:\\s+([0-9.]+)");
     private static final Pattern P50 = Pattern.compile("50% in ([0-9.]+) secs");
     private static final Pattern P99 = Pattern.compile("99% in ([0-9.]+) secs");
@@ -21,7 +21,7 @@ final class Tool {
 
     private final Path program;
 
-    Tool(Path program) {
+    EtcdBenchmarkTool(Path program) {
         this.program = program;
     }
 
@@ -49,7 +49,7 @@ final class Tool {
                 "--clients=" + clients, "--conns=" + connections, "--precise"));
         line.addAll(List.of(command));
         line.add("--total=" + total);
-        double cpuBefore = cluster.processes().cpuSecondsInAll();
+        double cpuBefore = cluster.processes().totalCpuSeconds();
         Process process = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
@@ -61,7 +61,7 @@ final class Tool {
         }
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         figures.put(Metric.RATE, number(RATE, output));
-        figures.put(Metric.SERVER_MICROS, (cluster.processes().cpuSecondsInAll() - cpuBefore) * 1e6 / total);
+        figures.put(Metric.SERVER_MICROS, (cluster.processes().totalCpuSeconds() - cpuBefore) * 1e6 / total);
         figures.put(Metric.P50_MILLIS, number(P50, output) * 1e3);
         figures.put(Metric.P99_MILLIS, number(P99, output) * 1e3);
         return figures;

@@ -2,15 +2,15 @@ package io.myriad.api.codec;
 
 /**
  * Reads protobuf messages in the canonical encoding that upstream's encoders write. Any other input throws a
- * preallocated {@link IrregularException}, and the caller falls back to the general reader. Not thread-safe.
+ * preallocated {@link NonCanonicalException}, and the caller falls back to the general reader. Not thread-safe.
  */
-abstract class RegularWire {
+abstract class CanonicalWireReader {
     /** Signals a non-canonical encoding. A single instance without a stack trace is reused. */
-    static final class IrregularException extends RuntimeException {
+    static final class NonCanonicalException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        static final IrregularException INSTANCE = new IrregularException();
+        static final NonCanonicalException INSTANCE = new NonCanonicalException();
 
-        private IrregularException() {
+        private NonCanonicalException() {
             super("irregular message", null, false, false);
         }
     }
@@ -18,13 +18,13 @@ abstract class RegularWire {
     final byte[] in;
     int at;
 
-    RegularWire(byte[] in) {
+    CanonicalWireReader(byte[] in) {
         this.in = in;
     }
 
     final double fixed64(int to) {
         if (to - at < 8) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         long bits = 0;
         for (int i = 7; i >= 0; i--) {
@@ -36,14 +36,14 @@ abstract class RegularWire {
 
     static void require(int found, int expected) {
         if (found != expected) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
     }
 
     final int length(int to) {
         int length = varint32(to);
         if (length > to - at) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         return length;
     }
@@ -58,7 +58,7 @@ abstract class RegularWire {
         }
         long value = varint64(to);
         if (value != (value & Integer.MAX_VALUE)) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         return (int) value;
     }
@@ -67,7 +67,7 @@ abstract class RegularWire {
         long result = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (at >= to) {
-                throw IrregularException.INSTANCE;
+                throw NonCanonicalException.INSTANCE;
             }
             byte b = in[at++];
             result |= (long) (b & 0x7f) << shift;
@@ -75,12 +75,12 @@ abstract class RegularWire {
                 return result;
             }
         }
-        throw IrregularException.INSTANCE;
+        throw NonCanonicalException.INSTANCE;
     }
 
     final void skip(int tag, int to) {
         if (tag >>> 3 == 0) {
-            throw IrregularException.INSTANCE;
+            throw NonCanonicalException.INSTANCE;
         }
         switch (tag & 7) {
             case WireReader.VARINT -> varint64(to);
@@ -91,11 +91,11 @@ abstract class RegularWire {
             }
             case WireReader.FIXED32 -> {
                 if (to - at < 4) {
-                    throw IrregularException.INSTANCE;
+                    throw NonCanonicalException.INSTANCE;
                 }
                 at += 4;
             }
-            default -> throw IrregularException.INSTANCE;
+            default -> throw NonCanonicalException.INSTANCE;
         }
     }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Converts values to strings as cel-go does. */
-final class ValueTexts {
+final class ValueStrings {
     /**
      * Numbers with more integer digits than this, or more than {@link #MAX_ZEROS} leading zeros in the fraction, get an
      * exponent.
@@ -13,7 +13,7 @@ final class ValueTexts {
     private static final int MAX_WHOLE_DIGITS = 6;
     private static final int MAX_ZEROS = 3;
 
-    private ValueTexts() {}
+    private ValueStrings() {}
 
     /** Formats a double with the fewest digits that identify it: {@code 1}, {@code 0.25}, {@code 1e+06}. */
     static String of(double number) {

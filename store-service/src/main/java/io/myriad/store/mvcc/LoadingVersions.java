@@ -9,7 +9,7 @@ import java.util.NoSuchElementException;
  * Versions should be in revision order, so that each page is read once. The iterator throws the exceptions of
  * {@link KeyVersion#keyValue}.
  */
-final class WholeVersions implements Iterable<KeyVersion> {
+final class LoadingVersions implements Iterable<KeyVersion> {
 
     private static final int MAX_VERSIONS = 512;
     /** A batch ends once its versions reach this size. */
@@ -17,7 +17,7 @@ final class WholeVersions implements Iterable<KeyVersion> {
 
     private final List<KeyVersion> versions;
 
-    WholeVersions(List<KeyVersion> versions) {
+    LoadingVersions(List<KeyVersion> versions) {
         this.versions = versions;
     }
 
@@ -53,7 +53,7 @@ final class WholeVersions implements Iterable<KeyVersion> {
             count = 0;
             for (long bytes = 0; count < batch.length && taken < versions.size() && bytes < MAX_BYTES;) {
                 KeyVersion version = versions.get(taken++);
-                bytes += version.isWhole() ? 0 : version.size();
+                bytes += version.isResident() ? 0 : version.size();
                 batch[count++] = version;
             }
             KeyVersion.load(batch, count);

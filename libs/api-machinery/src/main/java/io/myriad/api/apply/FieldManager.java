@@ -12,9 +12,9 @@ import java.time.Instant;
  *         spec for the status subresource
  * @param time the time of the write
  */
-public record Writer(String manager, String apiVersion, String subresource, FieldSet reset, Instant time) {
+public record FieldManager(String manager, String apiVersion, String subresource, FieldSet reset, Instant time) {
 
-    Writer named(String otherManager) {
-        return new Writer(otherManager, apiVersion, subresource, reset, time);
+    FieldManager named(String otherManager) {
+        return new FieldManager(otherManager, apiVersion, subresource, reset, time);
     }
 }

@@ -1,6 +1,7 @@
 package io.myriad.benchmarks.sizes;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 
 import com.sun.management.OperatingSystemMXBean;
@@ -11,7 +12,7 @@ import io.myriad.benchmarks.processes.Processes;
  * Samples the total resident memory of all processes every second, and aborts the run before the machine runs out of
  * memory.
  */
-final class MemoryWatch {
+final class MemoryMonitor {
     private static final long PERIOD_MILLIS = 1_000;
     /** Percentage of the machine's memory that the cluster may use. Its heaps alone may use 60%. */
     private static final int LIMIT_PERCENT = 75;
@@ -21,12 +22,12 @@ final class MemoryWatch {
             .getTotalMemorySize() >> 20) * LIMIT_PERCENT / 100;
     private volatile long peak;
 
-    private MemoryWatch(MyriadCluster cluster) {
+    private MemoryMonitor(MyriadCluster cluster) {
         this.cluster = cluster;
     }
 
-    static MemoryWatch start(MyriadCluster cluster) {
-        MemoryWatch watch = new MemoryWatch(cluster);
+    static MemoryMonitor start(MyriadCluster cluster) {
+        MemoryMonitor watch = new MemoryMonitor(cluster);
         Thread.ofPlatform().daemon().name("memory").start(watch::run);
         return watch;
     }
@@ -41,7 +42,7 @@ final class MemoryWatch {
             long now = 0;
             try {
                 now = cluster.processes().memory().values().stream().mapToLong(Processes.Memory::now).sum();
-            } catch (IOException | java.io.UncheckedIOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 // A process is starting or exiting; skip this sample.
             }
             peak = Math.max(peak, now);

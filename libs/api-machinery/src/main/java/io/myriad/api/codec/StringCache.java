@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
  * decodes the same names and UIDs at about the same time. Sharing the strings saves a third of the objects that the
  * garbage collector has to mark.
  */
-final class RecentTexts {
-    private static final int PLACE_BITS = 14;
+final class StringCache {
+    private static final int SLOT_BITS = 14;
     /**
      * Maximum length of a cached string. Names, UIDs, timestamps and most label values fit; longer strings are rarely
      * repeated.
      */
     private static final int MAX_LENGTH = 64;
-    private static final RecentValues<String> TEXTS = new RecentValues<>(1 << PLACE_BITS);
+    private static final DirectMappedCache<String> TEXTS = new DirectMappedCache<>(1 << SLOT_BITS);
 
-    private RecentTexts() {}
+    private StringCache() {}
 
     /** Returns the shared string for these bytes, or null if they are too long or not ASCII. */
     static @Nullable String find(byte[] source, int offset, int length) {
@@ -36,7 +36,7 @@ final class RecentTexts {
         if (signs < 0) {
             return null;
         }
-        int place = hash * 0x9E3779B9 >>> -PLACE_BITS;
+        int place = hash * 0x9E3779B9 >>> -SLOT_BITS;
         String known = TEXTS.find(place, source, offset, end);
         if (known != null) {
             return known;

@@ -21,7 +21,7 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
  * @param bits a bit mask of {@link KeyUsage} values
  * @param purposes the extended key usages, in the order in which certificates list them
  */
-record KeyUses(int bits, List<KeyPurposeId> purposes) {
+record KeyUsages(int bits, List<KeyPurposeId> purposes) {
     private static final Map<String, Integer> BITS = Map.of("signing", KeyUsage.digitalSignature, "digital signature",
             KeyUsage.digitalSignature, "content commitment", KeyUsage.nonRepudiation, "key encipherment",
             KeyUsage.keyEncipherment, "key agreement", KeyUsage.keyAgreement, "data encipherment",
@@ -56,7 +56,7 @@ record KeyUses(int bits, List<KeyPurposeId> purposes) {
     }
 
     /** Parses usage names of the Kubernetes API, such as {@code client auth}. */
-    static KeyUses named(Collection<String> names) throws GeneralSecurityException {
+    static KeyUsages named(Collection<String> names) throws GeneralSecurityException {
         int bits = 0;
         Map<Purpose, KeyPurposeId> purposes = new EnumMap<>(Purpose.class);
         Collection<String> unknown = new TreeSet<>(names);
@@ -77,7 +77,7 @@ record KeyUses(int bits, List<KeyPurposeId> purposes) {
         if (!unknown.isEmpty()) {
             throw new GeneralSecurityException("unrecognized usage values: " + unknown);
         }
-        return new KeyUses(bits, List.copyOf(purposes.values()));
+        return new KeyUsages(bits, List.copyOf(purposes.values()));
     }
 
     void addTo(X509v3CertificateBuilder certificate) throws IOException {

@@ -11,44 +11,44 @@ import org.jspecify.annotations.Nullable;
  * <p>The cache is direct-mapped: an entry replaces another with the same hash. Thread-safe without locks: entries are
  * immutable, and a lost one is recomputed.
  */
-final class RecentSteps {
-    private static final int PLACES = 1 << 10;
+final class PathElementCache {
+    private static final int SLOTS = 1 << 10;
     private static final int MAX_TEXT_LENGTH = 256;
 
-    private record Known(PathElement step, String text) {}
+    private record Entry(PathElement step, String text) {}
 
-    private final @Nullable Known[] byText = new Known[PLACES];
-    private final @Nullable Known[] byStep = new Known[PLACES];
+    private final @Nullable Entry[] byText = new Entry[SLOTS];
+    private final @Nullable Entry[] byStep = new Entry[SLOTS];
 
     /** Returns the cached path element for a serialized key, parsing it on a miss. */
     PathElement step(String text, Function<String, PathElement> parser) {
-        int place = place(text.hashCode());
-        Known known = byText[place];
+        int slot = slot(text.hashCode());
+        Entry known = byText[slot];
         if (known != null && known.text.equals(text)) {
             return known.step;
         }
         PathElement step = parser.apply(text);
         if (text.length() <= MAX_TEXT_LENGTH) {
-            byText[place] = new Known(step, text);
+            byText[slot] = new Entry(step, text);
         }
         return step;
     }
 
     /** Returns the cached serialized form of a path element, computing it on a miss. */
     String text(PathElement step, Function<PathElement, String> writer) {
-        int place = place(step.hashCode());
-        Known known = byStep[place];
+        int slot = slot(step.hashCode());
+        Entry known = byStep[slot];
         if (known != null && known.step.equals(step)) {
             return known.text;
         }
         String text = writer.apply(step);
         if (text.length() <= MAX_TEXT_LENGTH) {
-            byStep[place] = new Known(step, text);
+            byStep[slot] = new Entry(step, text);
         }
         return text;
     }
 
-    private static int place(int hash) {
-        return (hash ^ hash >>> 16) & PLACES - 1;
+    private static int slot(int hash) {
+        return (hash ^ hash >>> 16) & SLOTS - 1;
     }
 }
