@@ -36,7 +36,7 @@ final class Program {
         return executable;
     }
 
-    /** All IDs of subexpressions are less than this. */
+    /** Returns an exclusive upper bound for the IDs of subexpressions. */
     int idLimit() {
         return calls.length;
     }

@@ -13,7 +13,7 @@ final class SchemaSizes {
     private static final long REQUEST_BYTES = 3 * 1024 * 1024;
     private static final int MAX_TIME_BYTES = 32;
     private static final int DATE_BYTES = 12;
-    /** A character may take four bytes. */
+    /** Maximum size of a character in UTF-8. */
     private static final int BYTES_OF_CHARACTER = 4;
 
     private SchemaSizes() {}

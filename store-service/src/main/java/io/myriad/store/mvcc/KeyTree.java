@@ -40,7 +40,7 @@ final class KeyTree {
         this.root = root;
     }
 
-    /** Receives versions in key order. */
+    /** Visits the newest version of each key, in key order. */
     @FunctionalInterface
     interface Visitor {
         /** Visits the newest version of a key; returns false to stop the traversal. */

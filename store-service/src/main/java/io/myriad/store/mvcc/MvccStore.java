@@ -226,7 +226,7 @@ public final class MvccStore implements RevisionStore {
         pins.decrementAndGet();
     }
 
-    /** Receives keys with a lease. */
+    /** Visits keys that are attached to a lease. */
     @FunctionalInterface
     public interface LeasedKeys {
         void accept(byte[] key, long lease);

@@ -23,7 +23,7 @@ public final class SnapshotSource implements AutoCloseable {
         this.footprint = store.footprint();
     }
 
-    /** Receives versions. */
+    /** Receives the key versions of a snapshot. */
     @FunctionalInterface
     public interface Sink {
         void accept(KeyVersion version) throws IOException;
@@ -37,7 +37,7 @@ public final class SnapshotSource implements AutoCloseable {
         return compactedRevision;
     }
 
-    /** Size of the versions. */
+    /** Returns the size of all key versions in this snapshot. */
     public Footprint footprint() {
         return footprint;
     }

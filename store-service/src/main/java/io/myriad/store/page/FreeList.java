@@ -202,7 +202,7 @@ public final class FreeList {
         return pages;
     }
 
-    /** Receives runs. */
+    /** Receives runs of contiguous pages. */
     @FunctionalInterface
     public interface RunConsumer {
         void accept(int start, int length);

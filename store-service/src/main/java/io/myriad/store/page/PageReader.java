@@ -22,7 +22,7 @@ public final class PageReader implements AutoCloseable {
         this.state = state;
     }
 
-    /** Receives entries. */
+    /** Visits the key-value entries of a page file. */
     @FunctionalInterface
     public interface Visitor {
         /**
@@ -61,7 +61,7 @@ public final class PageReader implements AutoCloseable {
         }
     }
 
-    /** Receives values. */
+    /** Receives the values of a multi-key lookup. */
     @FunctionalInterface
     public interface Values {
         /** Receives the value of the key at {@code index}; null if the key does not exist. */

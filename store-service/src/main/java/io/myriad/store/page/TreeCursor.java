@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TreeCursor {
 
-    /** A node and its position. */
+    /** A node on the cached path, with its location in the file. */
     private record Step(Extent extent, NodePage node) {}
 
     private final Pages pages;

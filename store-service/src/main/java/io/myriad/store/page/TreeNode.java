@@ -13,7 +13,7 @@ final class TreeNode implements Content {
     private byte[][] keys;
     private Content[] values;
     private int count;
-    /** Size of the entries in a page. */
+    /** Encoded size of all entries. */
     private int entryBytes;
 
     TreeNode(int level) {

@@ -89,7 +89,7 @@ public final class JRaftLog implements ReplicatedLog {
     private final @Nullable PeerTransport transport;
     private final NodeImpl node;
     private final RaftGroup group;
-    /** Null in a cluster without other members. */
+    /** Notifies followers of commits; null in a single-member cluster. */
     private final @Nullable CommitNotice notice;
     private volatile @Nullable PeerRequestHandler requestHandler;
     private volatile Leadership leadership = Leadership.NONE;
@@ -118,7 +118,7 @@ public final class JRaftLog implements ReplicatedLog {
         this.self = self;
         this.state = state;
         this.snapshots = new SnapshotPolicy(replication.snapshotEntries(), replication.keptEntries());
-        // JRaft would create them with the default umask.
+        // Create JRaft's directories first; it would use the default umask.
         OwnerOnly.create(directory.resolve(META_DIRECTORY));
         OwnerOnly.create(directory.resolve(SNAPSHOT_DIRECTORY));
         PeerId peer = RaftGroup.peerOf(self);

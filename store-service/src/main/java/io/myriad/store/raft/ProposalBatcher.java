@@ -73,7 +73,7 @@ public final class ProposalBatcher implements AutoCloseable {
     private final Map<Long, Batch> pending = new ConcurrentHashMap<>();
     private final LongAdder heldNanos = new LongAdder();
     private final Thread batcher;
-    /** Used by the batcher thread only. */
+    /** Whether proposing is paused. Used by the batcher thread only. */
     private BooleanSupplier held = () -> false;
     private final AtomicBoolean settling = new AtomicBoolean();
     /** Entries accepted by leaders of earlier terms are either applied here or lost. */

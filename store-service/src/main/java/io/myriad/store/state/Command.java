@@ -9,7 +9,7 @@ public enum Command {
     DELETE_RANGE(2),
     TXN(3),
     COMPACT(4),
-    /** The proposer fills in the lease ID. */
+    /** Grants a lease. The proposer fills in the lease ID. */
     LEASE_GRANT(5),
     LEASE_REVOKE(6),
     /**
@@ -25,10 +25,10 @@ public enum Command {
     MEMBER_ALARM(10),
     /** Another command together with the user who proposed it: an {@link Authorized}. */
     AUTHORIZED(11),
-    /** The payload is the secret for signing simple tokens. */
+    /** Enables authentication. The payload is the secret for signing simple tokens. */
     AUTH_ENABLE(12),
     AUTH_DISABLE(13),
-    /** The request contains the hash instead of the password. */
+    /** Adds a user. The request contains the password hash instead of the password. */
     USER_ADD(14),
     USER_DELETE(15),
     USER_CHANGE_PASSWORD(16),

@@ -131,7 +131,7 @@ final class EtcdImport {
     }
 
     private void readVersions(Map<String, byte[]> meta) throws IOException {
-        // etcd would finish a scheduled compaction when it starts.
+        // Treat a scheduled compaction as finished, as etcd would finish it on startup.
         long compacted = Math.max(revision(meta.get(EtcdBuckets.FINISHED_COMPACTION)),
                 revision(meta.get(EtcdBuckets.SCHEDULED_COMPACTION)));
         long[] newest = {Math.max(MvccStore.FIRST_REVISION, compacted)};

@@ -16,7 +16,7 @@ final class RemovedVersions {
     private int[] subRevisions = new int[64];
     private int size;
 
-    /** Receives versions. */
+    /** Receives the revision and sub-revision of removed versions. */
     @FunctionalInterface
     interface Sink {
         void accept(long modRevision, int subRevision) throws IOException;

@@ -34,7 +34,7 @@ final class StateExport {
 
     private StateExport() {}
 
-    /** Receives entries. */
+    /** Receives the page file entries of a state. */
     @FunctionalInterface
     interface Sink {
         void accept(ByteBuffer key, ByteBuffer value) throws IOException;

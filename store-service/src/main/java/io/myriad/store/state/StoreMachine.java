@@ -258,7 +258,7 @@ public final class StoreMachine {
         };
     }
 
-    /** Commands rejected while the CORRUPT alarm is active. */
+    /** Whether a command changes keys or leases. Such commands are rejected while the CORRUPT alarm is active. */
     private static boolean changesKeys(Command command) {
         return switch (command) {
             case PUT, DELETE_RANGE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE, LEASE_EXPIRE -> true;

@@ -12,7 +12,7 @@ import io.myriad.api.schema.Shape;
 
 /** Determines whether a value is owned atomically or by field, and what identifies the elements of a list. */
 final class MergeRules {
-    /** How a value is owned. */
+    /** The granularity at which field managers own a value. */
     enum Granularity {
         /** As a whole: scalars, and atomic lists, maps and structs. */
         LEAF,

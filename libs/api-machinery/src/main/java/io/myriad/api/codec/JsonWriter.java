@@ -23,12 +23,12 @@ public final class JsonWriter {
         return out.toByteArray();
     }
 
-    /** Writes the tree as UTF-8. */
+    /** Writes a JSON tree to a sink as UTF-8. */
     public static void write(JsonNode node, ByteArraySink out) {
         writeNode(node, out, 0);
     }
 
-    /** Writes the tree as UTF-8. */
+    /** Writes a JSON tree to a stream as UTF-8. */
     public static void write(JsonNode node, OutputStream out) {
         ByteArraySink sink = new ByteArraySink(1024);
         writeNode(node, sink, 0);

@@ -214,17 +214,14 @@ public final class ObjectBytes {
         return value;
     }
 
-    /** Visits the labels. */
     public void labels(BiConsumer<String, String> visitor) {
         metadataMap(LABELS, "labels", visitor);
     }
 
-    /** Visits the annotations. */
     public void annotations(BiConsumer<String, String> visitor) {
         metadataMap(ANNOTATIONS, "annotations", visitor);
     }
 
-    /** Visits the finalizers. */
     public void finalizers(Consumer<String> visitor) {
         if (json) {
             jsonElements(metadataPlace("finalizers"), (offset, length) -> {
@@ -244,7 +241,6 @@ public final class ObjectBytes {
         }
     }
 
-    /** Visits the owner references. */
     public void ownerReferences(Consumer<OwnerReference> visitor) {
         if (json) {
             jsonElements(metadataPlace("ownerReferences"), (offset, length) -> visitor

@@ -20,7 +20,7 @@ public final class ProtobufToJson {
     private static final byte[] KIND_KEY = {',', '"', 'k', 'i', 'n', 'd', '"', ':'};
     private static final byte[] API_VERSION_KEY = {',', '"', 'a', 'p', 'i', 'V', 'e', 'r', 's', 'i', 'o', 'n', '"',
             ':'};
-    /** A scratch buffer that grew larger than this is not kept. */
+    /** Maximum size of a scratch buffer that is kept for reuse. */
     private static final int MAX_KEPT_SCRATCH_BYTES = 1 << 20;
     private static final int FIRST_SCRATCH_BYTES = 16 << 10;
     private static final ThreadLocal<ByteArraySink> SCRATCH = ThreadLocal

@@ -256,7 +256,7 @@ final class SchemaLoader {
         return facts.get(key) instanceof Map<?, ?> object ? (Map<String, Object>) object : Map.of();
     }
 
-    @SuppressWarnings("unchecked") // as above
+    @SuppressWarnings("unchecked") // the tables' objects have string keys
     private static List<Map<String, Object>> objects(Map<String, Object> facts, String key) {
         return facts.get(key) instanceof List<?> list ? (List<Map<String, Object>>) list : List.of();
     }

@@ -12,7 +12,7 @@ public sealed interface Shape {
 
     /** The list type ({@code x-kubernetes-list-type}) for server-side apply and validation. */
     enum ListSemantics {
-        /** Replaced as a whole. */
+        /** The list is replaced as a whole. */
         ATOMIC,
         /** Elements are unique scalars. */
         SET,

@@ -99,7 +99,7 @@ public final class CronSchedule {
             }
             int step = parts.length == 2 ? number(parts[1], 0, List.of()) : 1;
             if (parts.length == 2 && ends.length == 1) {
-                last = max; // 5/15 is 5-59/15
+                last = max; // a start without an end runs to the maximum: 5/15 means 5-59/15
             }
             check(first >= min, "beginning of range (" + first + ") below minimum (" + min + "): " + text);
             check(last <= max, "end of range (" + last + ") above maximum (" + max + "): " + text);

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class Quantity implements Comparable<Quantity> {
     /** The suffix formats. */
     public enum Format {
-        /** {@code n u m k M G T P E}. */
+        /** Decimal SI suffixes: {@code n u m k M G T P E}. */
         DECIMAL_SI,
-        /** {@code Ki Mi Gi Ti Pi Ei}. */
+        /** Binary suffixes: {@code Ki Mi Gi Ti Pi Ei}. */
         BINARY_SI,
-        /** {@code e3}, {@code E-6}. */
+        /** Decimal exponents, such as {@code e3} or {@code E-6}. */
         DECIMAL_EXPONENT
     }
 

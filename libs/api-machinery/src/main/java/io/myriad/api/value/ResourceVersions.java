@@ -4,7 +4,7 @@ package io.myriad.api.value;
 public final class ResourceVersions {
     private ResourceVersions() {}
 
-    /** Whether the first version is lower than the second. */
+    /** Whether the first resourceVersion is older than the second. */
     public static boolean isOlder(String version, String than) {
         return version.length() == than.length() ? version.compareTo(than) < 0 : version.length() < than.length();
     }

@@ -138,7 +138,7 @@ final class KeyQueue {
     }
 
     private RangeRequest.Builder whole() {
-        // The prefix ends with '/', so the next one ends with '0'.
+        // The prefix ends with '/', so its range end has the next character, '0'.
         ByteString end = prefix.substring(0, prefix.size() - 1)
                 .concat(ByteString.copyFrom("0", StandardCharsets.US_ASCII));
         return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end);

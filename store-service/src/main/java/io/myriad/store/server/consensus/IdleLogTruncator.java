@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 public final class IdleLogTruncator {
 
-    /** Smaller logs are not truncated. */
+    /** Minimum log size that is worth truncating. */
     static final long WORTHWHILE_BYTES = 16L << 20;
     /** Interval between checks. */
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -45,7 +45,7 @@ public final class IdleLogTruncator {
         this.checkedNanos = nanoTime.getAsLong();
     }
 
-    /** To be called several times a second. */
+    /** Truncates the log if the store is idle. To be called several times a second. */
     public void doWork() {
         long now = nanoTime.getAsLong();
         if (now - checkedNanos < INTERVAL_NANOS) {

@@ -41,7 +41,7 @@ final class ClientConnections {
         return limits;
     }
 
-    /** A connection was opened; false when it was closed again, as there are too many. */
+    /** Registers a new connection. If there are too many, it closes the connection and returns false. */
     boolean admit(Channel channel) {
         if (open.size() >= limits.maxConnections()) {
             tooMany.increment();
@@ -52,12 +52,15 @@ final class ClientConnections {
         return true;
     }
 
-    /** Closes all connections; those of gRPC when their calls have ended, or their time is up. */
+    /** Closes all connections. gRPC connections first get a grace period to finish their calls. */
     Future<?> close() {
         return open.close();
     }
 
-    /** Closes the connection when the result is not cancelled in time. On its event loop. */
+    /**
+     * Schedules the closing of a connection; the caller cancels the returned future to keep it open. Call it on the
+     * connection's event loop.
+     */
     Future<?> closeAfter(Channel channel, long millis) {
         return closeAfter(channel, millis, tooSlow);
     }
@@ -69,14 +72,17 @@ final class ClientConnections {
         }, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** The client sent what cannot be read, or a head of a request that is too large; the caller closes. */
+    /** Counts a connection that the caller closes because of malformed input or oversized headers. */
     void countMalformed() {
         malformed.increment();
     }
 
-    /** Has a gRPC client asked whether it is still there when it has been silent for long, and closes its connection if it stays silent. */
+    /**
+     * Returns a handler that sends a keepalive ping to an idle gRPC client, and closes the connection if it does not
+     * respond.
+     */
     ChannelHandler closeWhenSilent() {
-        // 0 is never, for the handler.
+        // An idle time of 0 disables the handler.
         return new IdleStateHandler(limits.asksSilent() ? limits.silenceMillis() : 0, 0, 0, TimeUnit.MILLISECONDS) {
             private @Nullable Future<?> end;
 

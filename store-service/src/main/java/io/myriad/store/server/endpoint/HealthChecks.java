@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** The checks of {@code /livez} and {@code /readyz}, run one after the other. Names and texts are those of etcd. */
 final class HealthChecks {
 
-    /** Tells what is wrong, null if nothing is; now or later. */
+    /** A health check. It reports its error, or null on success, possibly asynchronously. */
     @FunctionalInterface
     interface Check {
         void run(Consumer<@Nullable String> problem);
     }
 
     /**
-     * What came out.
+     * The result of running checks.
      *
-     * @param details a line for each check
+     * @param details one line per check
      */
     record Outcome(boolean healthy, String details) {}
 
@@ -39,13 +39,13 @@ final class HealthChecks {
         return checks.keySet();
     }
 
-    /** Runs all checks but some. */
+    /** Runs all checks except the excluded ones. */
     void run(List<String> excluded, Consumer<Outcome> outcome) {
         next(checks.keySet().stream().filter(name -> !excluded.contains(name)).iterator(), true, new StringBuilder(),
                 outcome);
     }
 
-    /** Runs one. */
+    /** Runs a single check. */
     void run(String name, Consumer<Outcome> outcome) {
         next(List.of(name).iterator(), true, new StringBuilder(), outcome);
     }

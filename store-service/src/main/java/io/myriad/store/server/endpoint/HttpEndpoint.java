@@ -38,7 +38,10 @@ import io.myriad.store.server.options.RequestLimits;
 import io.myriad.store.server.options.Versions;
 import io.myriad.store.state.Alarms;
 
-/** What etcd serves over HTTP/1.1 beside gRPC: {@code /health}, {@code /livez}, {@code /readyz}, {@code /version}, {@code /metrics} and {@code /debug/vars}. */
+/**
+ * The HTTP/1.1 endpoints that etcd serves in addition to gRPC: {@code /health}, {@code /livez}, {@code /readyz},
+ * {@code /version}, {@code /metrics} and {@code /debug/vars}.
+ */
 final class HttpEndpoint {
 
     private static final int MAX_REQUEST_BYTES = 8192;
@@ -53,7 +56,7 @@ final class HttpEndpoint {
     private final int maxGatewayBytes;
     private final Map<String, Page> pages;
 
-    /** Answers a request, now or later. */
+    /** Handles a request, possibly asynchronously. */
     @FunctionalInterface
     private interface Page {
         void answer(QueryStringDecoder query, BiConsumer<Content, HttpResponseStatus> answer);
@@ -61,10 +64,10 @@ final class HttpEndpoint {
 
     private record Content(String type, String text) {}
 
-    /** @param gateway the API as JSON, served beside the pages where clients are */
+    /** @param gateway the JSON gateway, which is served on client URLs only */
     HttpEndpoint(StoreMember member, StoreMetrics metrics, ClientConnections connections, JsonGateway gateway) {
         this.gateway = gateway;
-        // Base64 takes four bytes for three.
+        // Base64 encodes three bytes as four.
         this.maxGatewayBytes = member.options().requests().bytes() / 3 * 4 + RequestLimits.MESSAGE_OVERHEAD_BYTES;
         this.member = member;
         this.connections = connections;
@@ -85,7 +88,7 @@ final class HttpEndpoint {
         add("readyz", ready);
     }
 
-    /** A page for all checks, and one for each. */
+    /** Registers one path that runs all checks, and one for each check. */
     private void add(String kind, Map<String, HealthChecks.Check> each) {
         HealthChecks checks = new HealthChecks(kind, each, metrics.registry());
         pages.put("/" + kind, (query, answer) -> checks.run(query.parameters().getOrDefault("exclude", List.of()),
@@ -106,13 +109,13 @@ final class HttpEndpoint {
         }
     }
 
-    /** Makes a pipeline serve these pages, and the gateway if it is to. */
+    /** Adds the HTTP endpoints to a pipeline, optionally with the JSON gateway. */
     void addTo(ChannelPipeline pipeline, boolean withGateway) {
         pipeline.addLast(new HttpServerCodec(),
                 new HttpObjectAggregator(withGateway ? maxGatewayBytes : MAX_REQUEST_BYTES), new Handler(withGateway));
     }
 
-    /** Makes a pipeline serve these pages and the gateway right behind a handler. */
+    /** Adds the HTTP endpoints and the JSON gateway to a pipeline, after the given handler. */
     void addAfter(ChannelHandlerContext context) {
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), "http-pages", new Handler(true))
@@ -141,7 +144,7 @@ final class HttpEndpoint {
                 problem == null ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE));
     }
 
-    /** Tells what is wrong, null if nothing is. */
+    /** Checks that a read succeeds, and reports the error or null. */
     private void check(boolean local, java.util.function.Consumer<@Nullable String> result) {
         String failure = member.failure();
         if (failure != null) {
@@ -164,7 +167,7 @@ final class HttpEndpoint {
                 HttpResponseStatus.OK);
     }
 
-    /** Of Go's variables those that are about the member; not the command line, which may have secrets. */
+    /** Serves the member's variables of Go's expvar. The command line is omitted, because it may contain secrets. */
     private void variables(QueryStringDecoder query, BiConsumer<Content, HttpResponseStatus> answer) {
         ReplicatedLog.Leadership leadership = member.log().leadership();
         answer.accept(new Content(JSON,
@@ -179,7 +182,10 @@ final class HttpEndpoint {
         answer.accept(new Content(METRICS_TEXT, metrics.text()), HttpResponseStatus.OK);
     }
 
-    /** Where a certificate is wanted and not required, only health is for everybody. */
+    /**
+     * Whether the client may access a path. On listeners with optional client certificates, only the health endpoints
+     * work without one.
+     */
     private static boolean mayRead(ChannelHandlerContext context, String path) {
         SslHandler tls = context.pipeline().get(SslHandler.class);
         if (tls == null || !tls.engine().getWantClientAuth() || path.startsWith("/health") || path.startsWith("/livez")
@@ -208,7 +214,10 @@ final class HttpEndpoint {
             expectRequest(context, connections.limits().greetingMillis());
         }
 
-        /** An idle client is one that does not complete its request or read the response. */
+        /**
+         * Sets the deadline for the next request, which disconnects clients that do not complete a request or read the
+         * response.
+         */
         private void expectRequest(ChannelHandlerContext context, long millis) {
             handlerRemoved(context);
             nextRequest = connections.closeAfter(context.channel(), millis);
@@ -230,7 +239,7 @@ final class HttpEndpoint {
                 return;
             }
             if (busy) {
-                // HTTP pipelining, which clients of the gateway do not use.
+                // HTTP pipelining is not supported; clients of the gateway do not use it.
                 context.close();
                 return;
             }
@@ -255,7 +264,10 @@ final class HttpEndpoint {
             }
         }
 
-        /** An answer may be a stream that lasts, so the next request is waited for only when it is complete. */
+        /**
+         * Passes a request to the gateway. The response may be a long-lived stream, so the idle timeout starts only
+         * when it is complete.
+         */
         private void exchange(ChannelHandlerContext context, FullHttpRequest request) {
             handlerRemoved(context);
             busy = true;

@@ -35,7 +35,7 @@ public final class Defragmentation implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition asked = lock.newCondition();
     private final Thread thread = Thread.ofPlatform().name("store-defragmentation").daemon().unstarted(this::run);
-    /** Waiting callers, guarded by the lock. */
+    /** Callbacks of pending Defragment requests; guarded by the lock. */
     private final List<Runnable> waiting = new ArrayList<>();
     private volatile boolean closed;
     private volatile long movedPages;

@@ -21,7 +21,7 @@ public final class DiskSpace {
      * flight.
      */
     static final long RESERVED_BYTES = 32L << 20;
-    /** Below this, all writes are rejected. */
+    /** Free space below which all writes are rejected. */
     static final long LAST_BYTES = 8L << 20;
     /** Below this, only deletes are accepted; above it also updates, so that clients can mark objects for deletion. */
     static final long UPDATE_BYTES = 16L << 20;

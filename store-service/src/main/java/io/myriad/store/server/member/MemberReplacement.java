@@ -31,7 +31,7 @@ import io.myriad.store.state.StoreError;
 public final class MemberReplacement {
 
     private static final Logger log = LoggerFactory.getLogger(MemberReplacement.class);
-    /** Enough for an election, in case the lost member was the leader. */
+    /** Timeout of a membership change; long enough for an election, in case the lost member was the leader. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long RETRY_MILLIS = 100;
 

@@ -30,7 +30,7 @@ final class MemberState implements ReplicatedState {
     private final LongSupplier nanoTime;
     private final Runnable changed;
     private final Consumer<String> failed;
-    /** The log may start to apply entries before {@link #open}. */
+    /** Blocks the apply thread until {@link #open}, because the log may deliver entries earlier. */
     private final CountDownLatch opened = new CountDownLatch(1);
     private volatile ProposalBatcher.@Nullable Applier applier;
     /** Index of the last entry applied to the state machine. Used by the apply thread. */
@@ -72,7 +72,7 @@ final class MemberState implements ReplicatedState {
         return current;
     }
 
-    /** Synchronized, like everything that changes or captures the state. */
+    /** Applies a committed entry. Synchronized, like all methods that change or capture the state. */
     @Override
     public synchronized void apply(long index, long term, ByteBuffer entry) {
         if (index > appliedIndex) {

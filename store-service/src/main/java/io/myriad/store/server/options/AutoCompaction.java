@@ -2,10 +2,10 @@ package io.myriad.store.server.options;
 
 import java.time.Duration;
 
-/** How much history automatic compaction keeps. */
+/** The retention policy of auto-compaction. */
 public sealed interface AutoCompaction {
 
-    /** Keeps history younger than this. */
+    /** Periodic mode: keeps the history of the given duration. */
     record Periodic(Duration retention) implements AutoCompaction {}
 
     /** Keeps this many of the newest revisions. */

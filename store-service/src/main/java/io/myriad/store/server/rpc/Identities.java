@@ -115,7 +115,7 @@ public final class Identities implements ServerInterceptor {
             String name = CertificateSubject.of(certificate).commonName();
             return name.isEmpty() ? null : name;
         } catch (SSLPeerUnverifiedException | IllegalArgumentException e) {
-            return null; // no certificate, or none with a name
+            return null; // no client certificate, or one without a common name
         }
     }
 }

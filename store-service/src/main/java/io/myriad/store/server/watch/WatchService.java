@@ -27,10 +27,13 @@ import io.myriad.store.state.AuthState;
 import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
-/** {@code etcdserverpb.Watch}. */
+/** Implements {@code etcdserverpb.Watch}. */
 public final class WatchService {
 
-    /** Bytes that may wait in a stream before its watchers are held back in the history. */
+    /**
+     * Maximum number of bytes queued per stream. Beyond it, the stream's watchers become unsynced and later catch up
+     * from the history.
+     */
     static final int STREAM_BUFFER_BYTES = 1 << 20;
 
     private static final byte[] SMALLEST_KEY = {0};
@@ -75,7 +78,7 @@ public final class WatchService {
 
             @Override
             public void onCompleted() {
-                // The client sends no more; what it watches goes on, as with etcd, until it closes the stream.
+                // The client has half-closed the stream. As in etcd, its watchers continue until it cancels the call.
             }
         };
     }

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The command {@code tests/benchmarks/store}. */
+/** Compares the store with etcd. Started by {@code tests/benchmarks/store}. */
 public final class StoreBenchmark {
 
     /** Unmeasured rounds that let the JIT compiler warm up the store. */
