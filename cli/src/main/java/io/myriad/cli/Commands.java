@@ -89,7 +89,7 @@ final class Commands {
                         .addOption(output()));
         root.addSubcommand("logs", logs());
         root.addSubcommand("kubectl", named(group("kubectl",
-                "Run kubectl against a cluster, whatever the current context is. Further arguments are passed to kubectl.")));
+                "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));
         root.addSubcommand("scale", with(group("scale", "Change the number of nodes."), "nodes", scaleNodes()));
         root.addSubcommand("token", token());
         root.addSubcommand("export", with(group("export", "Export files for other tools."), "assets", exportAssets()));
@@ -104,7 +104,7 @@ final class Commands {
                 command(new CompletionCommand(), "Print a shell completion script.")
                         .addPositional(positional("SHELL", "bash, zsh or fish")));
         root.addSubcommand("train", hidden(new TrainCommand(),
-                "Run a cluster through its life cycle while the JVM records its AOT cache."));
+                "Run a cluster through its lifecycle while the JVM records its AOT cache."));
         root.addSubcommand("prepare-test",
                 hidden(new PrepareTestCommand(), "Write the files for the controllers and nodes of a test."));
         root.addOption(OptionSpec.builder("--version").versionHelp(true).description("print the version").build());
@@ -178,9 +178,9 @@ final class Commands {
     private static CommandSpec restart() {
         return named(command(new RestartCommand(), "Restart one service of a cluster."))
                 .addPositional(positional("COMPONENT", "a name from 'myriad status'"))
-                .addOption(flag(GRACEFUL, "shut it down gracefully, as an upgrade does (default)"))
-                .addOption(flag(KILL, "kill it, as a crash does"))
-                .addOption(waiting("how long to wait for it to be ready, such as 90s or 2m; 0s does not wait"));
+                .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
+                .addOption(flag(KILL, "kill the service to simulate a crash"))
+                .addOption(waiting("how long to wait for the service to be ready, such as 90s or 2m; 0s does not wait"));
     }
 
     private static CommandSpec delete() {
@@ -225,25 +225,25 @@ final class Commands {
     private static CommandSpec token() {
         CommandSpec create = named(command(new TokenCreateCommand(), "Create a token and print it."))
                 .addOption(OptionSpec.builder(TTL).type(String.class).paramLabel(Setting.WAIT.placeholder())
-                        .description("how long it is valid, such as 30m; 0 for no end (" + DEFAULT_TTL + ")").build())
-                .addOption(flag(PRINT_JOIN_COMMAND, "print the command for a new node, not only the token"))
+                        .description("lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")").build())
+                .addOption(flag(PRINT_JOIN_COMMAND, "print the full 'kubeadm join' command instead of only the token"))
                 .addOption(output());
         CommandSpec list = named(command(new TokenListCommand(), "List the tokens.")).addOption(output());
         CommandSpec delete = named(command(new TokenDeleteCommand(), "Delete a token."))
-                .addPositional(positional("TOKEN", "the token, or its first six characters"));
-        return with(with(with(group("token", "Manage the tokens with which real nodes join a cluster."), "create",
+                .addPositional(positional("TOKEN", "the token or its ID, which is the first six characters"));
+        return with(with(with(group("token", "Manage the bootstrap tokens with which real nodes join a cluster."), "create",
                 create), "list", list), "delete", delete);
     }
 
     private static CommandSpec exportAssets() {
         return command(new ExportAssetsCommand(),
-                "Write programs named 'etcd' and 'kube-apiserver', and a link to kubectl, as envtest expects them in KUBEBUILDER_ASSETS.")
+                "Write executables named 'etcd' and 'kube-apiserver', and a link to kubectl, as envtest expects them in KUBEBUILDER_ASSETS.")
                 .addPositional(positional("DIR", "the output directory"));
     }
 
     private static CommandSpec bench() {
         CommandSpec bench = group("bench",
-                "Put load on a cluster and measure it. The exit code is 2 if one of Kubernetes' service levels is missed.");
+                "Put load on a cluster and measure it. The exit code is 2 if a Kubernetes service level objective is violated.");
         for (Load load : Load.values()) {
             CommandSpec spec = command(load == Load.COMPARE ? new BenchCompareCommand() : new BenchCommand(load),
                     load.description());
@@ -253,26 +253,26 @@ final class Commands {
                             + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset) + ")")
                     .build()));
             switch (load) {
-                case FILL -> spec.addOption(flag(KEEP, "leave the objects in the cluster, for other loads"));
+                case FILL -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
                 case KUBECTL -> spec.addOption(program(KUBECTL));
                 case COMPARE -> spec.addOption(program(ETCD)).addOption(program(KUBE_APISERVER))
                         .addOption(program(KUBECTL))
                         .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
                                 .auxiliaryTypes(String.class).index("0..*").arity("0..*")
-                                .description("only these loads, such as 'list' (all but 'kubectl')").build());
+                                .description("the loads to compare, such as 'list' (all except 'kubectl')").build());
                 default -> {
-                    // compare accepts the options of all loads
+                    // The other loads have only the common options.
                 }
             }
             bench.addSubcommand(load.key(), spec
                     .addOption(OptionSpec.builder(KUBECONFIG).type(Path.class).paramLabel("FILE")
-                            .description("the cluster: the current context of this file ("
+                            .description("kubeconfig file whose current context is the cluster under test ("
                                     + (load == Load.COMPARE
                                             ? "a new cluster"
                                             : "the files of $KUBECONFIG, merged, or ~/.kube/config")
                                     + ")")
                             .build())
-                    .addOption(flag(YES, "do not ask before a server that is not on this machine is loaded"))
+                    .addOption(flag(YES, "do not ask for confirmation before putting load on a remote server"))
                     .addOption(output()));
         }
         return bench;
@@ -280,7 +280,7 @@ final class Commands {
 
     private static OptionSpec program(String flag) {
         return OptionSpec.builder(flag).type(Path.class).paramLabel("FILE")
-                .description("the program (from the PATH, or built by tests/upstream/build.sh)").build();
+                .description("path of the executable (from the PATH, or built by tests/upstream/build.sh)").build();
     }
 
     private static CommandSpec certificates() {
@@ -296,7 +296,7 @@ final class Commands {
                 .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
                         .description("URL of the API server for the kubeconfig files").build())
                 .addOption(OptionSpec.builder(ENDPOINT).type(String.class).paramLabel("ADDRESS:PORT")
-                        .description("where nodes that join with kubeadm reach the API server (that of the URL)")
+                        .description("API server endpoint for nodes that join with kubeadm (taken from --server)")
                         .build());
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The kinds of load, each with its options and their defaults. */
 public enum Load {
-    FILL("Store objects, and measure the writes.",
+    FILL("Create objects and measure the write rate and latency.",
             Map.of(LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000",
                     LoadOption.LEASES, "1000", LoadOption.EVENTS, "1000", LoadOption.CONFIGMAPS, "0",
                     LoadOption.PADDING, "0",
@@ -20,9 +20,9 @@ public enum Load {
             LoadOption.DURATION, "10s", LoadOption.CONNECTIONS, "4")),
     LEASE("Renew leases, as kubelets do.", Map.of(LoadOption.RATE, "500", LoadOption.DURATION, "10s",
             LoadOption.CONNECTIONS, "4")),
-    WATCH("Watch ConfigMaps while they are updated, and measure how long events take.", Map.of(LoadOption.WATCHES,
+    WATCH("Watch ConfigMaps while they are updated, and measure the event latency.", Map.of(LoadOption.WATCHES,
             "100", LoadOption.RATE, "20", LoadOption.DURATION, "10s", LoadOption.CONNECTIONS, "4")),
-    STORM("Open watches for the pods of one node each, all at once, as kubelets do after an outage.", Map.of(
+    STORM("Open many per-node pod watches at once, as kubelets do after an outage.", Map.of(
             LoadOption.WATCHES, "1000", LoadOption.CONNECTIONS, "12")),
     CHURN("Create pods, wait until they run, and delete them. Needs a scheduler and nodes.", Map.of(LoadOption.RATE,
             "20", LoadOption.DURATION, "30s", LoadOption.CONNECTIONS, "4")),
@@ -30,9 +30,9 @@ public enum Load {
             LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000", LoadOption.LISTS, "5",
             LoadOption.ROUNDS, "2",
             LoadOption.DURATION, "4s", LoadOption.RATE, Load.OF_EACH, LoadOption.WATCHES, Load.OF_EACH)),
-    SOAK("Start and delete pods for hours, and measure what grows meanwhile.", Map.of(LoadOption.RATE, "5",
+    SOAK("Start and delete pods for hours, and measure resource growth.", Map.of(LoadOption.RATE, "5",
             LoadOption.DURATION, "2h", LoadOption.CONNECTIONS, "4")),
-    CLEAN("Remove objects that earlier runs have left.", Map.of());
+    CLEAN("Delete objects left by earlier runs.", Map.of());
 
     /** Marks an option for which each compared load uses its own default. */
     public static final String OF_EACH = "";

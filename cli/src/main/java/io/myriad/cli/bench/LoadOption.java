@@ -9,19 +9,19 @@ import io.myriad.cli.settings.Durations;
 
 /** A numeric parameter of a load. */
 public enum LoadOption {
-    PODS(0, 1_000_000, "pods to store"),
-    APPS(1, 1_000_000, "values of the label 'app', over which the pods are spread"),
-    NODES(0, 100_000, "nodes to store, over which the pods are spread"),
-    LEASES(0, 100_000, "leases to store"),
-    EVENTS(0, 1_000_000, "events to store"),
-    CONFIGMAPS(0, 1_000_000, "ConfigMaps to store"),
-    PADDING(0, 1 << 20, "bytes that are added to each pod and ConfigMap"),
-    LISTS(1, 10_000, "lists in each format"),
-    ROUNDS(1, 1_000, "how often all loads are repeated"),
+    PODS(0, 1_000_000, "number of pods to create"),
+    APPS(1, 1_000_000, "number of values of the 'app' label over which the pods are spread"),
+    NODES(0, 100_000, "number of nodes to create, over which the pods are spread"),
+    LEASES(0, 100_000, "number of leases to create"),
+    EVENTS(0, 1_000_000, "number of events to create"),
+    CONFIGMAPS(0, 1_000_000, "number of ConfigMaps to create"),
+    PADDING(0, 1 << 20, "bytes of padding in each pod and ConfigMap"),
+    LISTS(1, 10_000, "number of list requests in each format"),
+    ROUNDS(1, 1_000, "number of rounds of all loads"),
     RATE(1, 20_000, "operations per second"),
-    WATCHES(1, 20_000, "watches at a time"),
-    CONNECTIONS(1, 1_000, "connections to the API server"),
-    DURATION(1, Duration.ofHours(24).toMillis(), "how long it is measured, such as 30s");
+    WATCHES(1, 20_000, "number of concurrent watches"),
+    CONNECTIONS(1, 1_000, "number of connections to the API server"),
+    DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s");
 
     private final long min;
     private final long max;

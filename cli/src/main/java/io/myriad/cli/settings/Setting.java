@@ -39,20 +39,20 @@ public enum Setting {
             return numberComplaint(value, 1, Limits.REPLICAS);
         }
     },
-    CONTROLLERS("controllers", "N", "1", "number of controller replicas, one of which leads; 0 for none") {
+    CONTROLLERS("controllers", "N", "1", "number of controller replicas, one of which is the leader; 0 for none") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.REPLICAS);
         }
     },
-    SCHEDULERS("schedulers", "N", "1", "number of scheduler replicas, one of which leads; 0 for none") {
+    SCHEDULERS("schedulers", "N", "1", "number of scheduler replicas, one of which is the leader; 0 for none") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.REPLICAS);
         }
     },
     LISTEN("listen", "ADDRESS", "127.0.0.1",
-            "this machine's address at which the API server is reached; other machines can join unless it is a loopback address") {
+            "local IP address on which the API server listens; other machines can join unless it is a loopback address") {
         @Override
         String complaint(String value) {
             return ADDRESS_PATTERN.matcher(value).matches() && !value.equals("0.0.0.0")
@@ -68,13 +68,13 @@ public enum Setting {
         }
     },
     SEPARATE("separate", "true|false", "false",
-            "run each service in its own process; implied by more than one replica of any") {
+            "run each service in its own process; implied if any service has more than one replica") {
         @Override
         String complaint(String value) {
             return switchComplaint(value);
         }
     },
-    BEHAVIOR("behavior", "FILE", "", "file with rules for what simulated pods do") {
+    BEHAVIOR("behavior", "FILE", "", "file with behavior rules for simulated pods") {
         @Override
         String complaint(String value) {
             return "";
