@@ -10,7 +10,7 @@ import io.myriad.api.custom.Structural;
 
 /**
  * Validates the rules of a CustomResourceDefinition's schema: they must compile, and their estimated cost must be
- * within the limits for each rule and for all of them. Used once.
+ * within the limits for each rule and for all of them. An instance validates one schema.
  */
 final class DefinitionCheck {
     private static final double MAX_COST = 10_000_000;

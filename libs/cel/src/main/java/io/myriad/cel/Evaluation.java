@@ -18,8 +18,8 @@ import io.myriad.api.custom.Structural;
 import io.myriad.api.value.JsonValues;
 
 /**
- * Evaluates the rules of a schema on an object, with cost limits for each rule and for the whole object. Used once,
- * by one thread.
+ * Evaluates the rules of a schema on an object, with cost limits for each rule and for the whole object. An instance
+ * evaluates one object; it is not thread-safe.
  */
 final class Evaluation {
     private static final int MAX_MESSAGE_CHARACTERS = 2048;

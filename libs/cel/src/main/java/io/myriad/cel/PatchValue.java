@@ -19,9 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 
-/** A value of one of the {@link PatchTypes}. Immutable. */
 @SuppressWarnings("Immutable") // CEL values are immutable
-/** An object in a mutation expression. */
+/** An object in a mutation expression: a value of one of the {@link PatchTypes}. Immutable. */
 final class PatchValue extends StructValue<String, PatchValue> {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

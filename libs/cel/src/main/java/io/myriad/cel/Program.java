@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** An expression that is ready to be evaluated. Immutable and thread-safe. */
 final class Program {
     private final CelRuntime.Program executable;
-    /** Calls by the ID of their last argument. The library reports a call only after it has returned. */
+    /**
+     * Calls, indexed by the ID of their last argument, so that they can be charged before they run. cel-java reports a
+     * call only after it has returned.
+     */
     private final @Nullable CelExpr[] calls;
 
     Program(CelRuntime runtime, CelAbstractSyntaxTree tree) throws CelEvaluationException {

@@ -39,7 +39,9 @@ final class RequestReader {
         }
     }
 
-    /** Adds received data without taking ownership of the buffer. The caller must call {@link #retainUnread} afterwards. */
+    /**
+     * Adds received data without taking ownership of the buffer. The caller must call {@link #retainUnread} afterwards.
+     */
     void add(ByteBuf data) {
         if (waiting == null) {
             waiting = data;

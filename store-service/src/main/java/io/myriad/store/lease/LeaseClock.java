@@ -117,7 +117,8 @@ public final class LeaseClock {
     /**
      * Renews a lease to its full TTL.
      *
-     * @param resetCheckpoint the lease's checkpoint that has been reset since the first attempt of this renewal; 0 for none
+     * @param resetCheckpoint the lease's checkpoint that has been reset since the first attempt of this renewal; 0 for
+     *         none
      */
     public synchronized Renewal renew(long id, long resetCheckpoint, long nowNanos) {
         if (!leading) {

@@ -36,7 +36,7 @@ public final class LeaseTable {
             return ttlSeconds;
         }
 
-        /** The remaining time that a new leader gives the lease; 0: its full TTL. */
+        /** Returns the checkpointed remaining TTL, which a new leader gives the lease; 0 means its full TTL. */
         public long remainingSeconds() {
             return remainingSeconds;
         }

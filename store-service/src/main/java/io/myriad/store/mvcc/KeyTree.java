@@ -208,7 +208,7 @@ final class KeyTree {
         return true;
     }
 
-    /** Checks order, widths and live counts of the whole tree; for tests. Throws if they are wrong. */
+    /** Checks key order, node sizes and live counts of the whole tree, and throws on a violation. For tests. */
     void checkInvariants() {
         check(root, null, null, true);
     }
@@ -438,7 +438,7 @@ final class KeyTree {
             parent.separators[parent.width] = null;
         }
 
-        /** Joins a thin child with a neighbour when both fit in one node; an empty one is dropped. */
+        /** Merges an underfull child with a neighbour if both fit in one node, and removes an empty child. */
         private void mergeUnderfull(Inner parent, int index) {
             if (parent.children[index].width == 0) {
                 removeChild(parent, index);

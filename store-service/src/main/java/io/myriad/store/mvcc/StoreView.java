@@ -144,7 +144,7 @@ public final class StoreView implements ReadView {
         });
     }
 
-    /** Checks the index and its agreement with the history; for tests. Throws if they are wrong. */
+    /** Checks the index and its consistency with the history, and throws on a violation. For tests. */
     public void checkInvariants() {
         checkInvariants(Long.MAX_VALUE);
     }

@@ -27,7 +27,7 @@ public final class Watcher {
     /**
      * The options of a watch request.
      *
-     * @param startRevision first revision to deliver; 0: from now on
+     * @param startRevision the first revision to deliver; 0 to start after the current one
      */
     public record Spec(KeyRange keys, long startRevision, boolean progressNotify, boolean withoutPuts,
             boolean withoutDeletes, boolean previous, boolean fragment) {

@@ -3,10 +3,9 @@ package io.myriad.store.page;
 /**
  * Page allocation as a transaction sees it: its allocations and releases take effect as a whole or not at all.
  *
- * <p>Three structures are always consistent: {@link PageMap} has the pages that the newest state uses, {@link
- * FreeList} those that can be allocated, and {@link PinnedRuns} those that are neither: used = not free and not
- * pinned. A run allocated and released in one transaction is part of no state, so it is free again immediately. For
- * one thread.
+ * <p>Three structures are always consistent: {@link PageMap} has the pages that the newest state uses, {@link FreeList}
+ * those that can be allocated, and {@link PinnedRuns} those that are neither: used = not free and not pinned. A run
+ * allocated and released in one transaction is part of no state, so it is free again immediately. Not thread-safe.
  */
 final class PageSpace {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An atomic change of a page file. Each changed page is written once, at commit. A transaction that changes more than
- * {@link #SPILL_BYTES} writes pages earlier, to free ones, so its size is not limited by memory. For one thread.
+ * {@link #SPILL_BYTES} writes pages earlier, to free ones, so its size is not limited by memory. Not thread-safe.
  */
 public final class PageTransaction implements AutoCloseable {
 

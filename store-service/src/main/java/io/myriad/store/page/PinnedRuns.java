@@ -50,7 +50,7 @@ final class PinnedRuns {
         collectedPages = 0;
     }
 
-    /** The current transaction is rolled back: returns the runs it had released, which stay in use. */
+    /** Rolls back the current transaction: passes the runs that it had released to the consumer. They stay in use. */
     void rollback(FreeList.RunConsumer consumer) {
         for (int i = 0; i < length; i += 2) {
             consumer.accept(collecting[i], collecting[i + 1]);
@@ -59,7 +59,7 @@ final class PinnedRuns {
         collectedPages = 0;
     }
 
-    /** Returns the runs that are free when the oldest state in use is that of the given transaction. */
+    /** Passes to the consumer, and forgets, the runs that only states older than {@code oldestInUse} need. */
     void release(long oldestInUse, FreeList.RunConsumer consumer) {
         for (Batch batch; (batch = batches.peek()) != null && batch.transaction <= oldestInUse;) {
             batches.remove();

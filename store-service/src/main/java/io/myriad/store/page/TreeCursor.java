@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up keys in an immutable tree. It caches the path to the last key, so ascending lookups of nearby keys read
- * each leaf once. For one thread.
+ * each leaf once. Not thread-safe.
  */
 final class TreeCursor {
 

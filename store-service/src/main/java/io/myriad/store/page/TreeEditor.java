@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Edits a tree within one transaction. Nodes that it touches become {@link TreeNode}s in memory and release their
  * pages; {@link TreeWriter} assigns new ones. Untouched nodes stay where they are. Long values are written
- * immediately, so a transaction holds only nodes in memory. For one thread.
+ * immediately, so a transaction holds only nodes in memory. Not thread-safe.
  */
 final class TreeEditor {
 

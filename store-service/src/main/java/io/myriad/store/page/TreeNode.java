@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * A tree node edited by a transaction: entries in key order, in arrays that may grow beyond a page. It is split into
- * pages when the transaction writes it. For one thread.
+ * pages when the transaction writes it. Not thread-safe.
  */
 final class TreeNode implements Content {
 

@@ -96,7 +96,8 @@ public final class ForceNewClusterLog {
 
     /**
      * Returns the entries to append: the single-member configuration, then the operation. The configuration entry is
-     * repeated until it is past the applied index, so that the operation is not skipped as already applied.
+     * repeated until it is past the applied index, because the operation must not take the index of an entry that the
+     * state already includes.
      */
     private static List<LogEntry> entries(long self, long first, long applied, long term, byte[] operation) {
         List<LogEntry> entries = new ArrayList<>();

@@ -223,7 +223,7 @@ public final class JRaftLog implements ReplicatedLog {
         }
         files().beginFile();
         snapshots.release();
-        // JRaft truncates the log before the previous snapshot, so two are needed.
+        // JRaft truncates the log only up to the previous snapshot, so two snapshots are needed.
         requestSnapshot(() -> {
             snapshots.release();
             requestSnapshot(snapshots::end);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.failpoint.Failpoint;
 
 /**
- * JRaft's snapshot storage, but the full state is added to a snapshot only when another member requests it ({@link
- * LazySnapshotFiles}).
+ * Extends JRaft's snapshot storage so that the full state is added to a snapshot only when another member requests it
+ * ({@link LazySnapshotFiles}).
  */
 final class LazySnapshotStorage extends LocalSnapshotStorage {
 

@@ -47,7 +47,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final AtomicInteger nextRequest = new AtomicInteger();
     /** Time of the last read, or of connecting. Accessed on the event loop. */
     private long lastReadNanos = System.nanoTime();
-    /** The only request type that the other side may send; 0: all. Used on the event loop. */
+    /** The only request type that the other side may send; 0 allows all. Accessed on the event loop. */
     private byte onlyKind;
     private @Nullable ScheduledFuture<?> expiry;
 

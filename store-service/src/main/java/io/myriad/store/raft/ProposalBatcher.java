@@ -76,7 +76,7 @@ public final class ProposalBatcher implements AutoCloseable {
     /** Whether proposing is paused. Used by the batcher thread only. */
     private BooleanSupplier held = () -> false;
     private final AtomicBoolean settling = new AtomicBoolean();
-    /** Entries accepted by leaders of earlier terms are either applied here or lost. */
+    /** The term before which all accepted entries are either applied here or lost. */
     private volatile long settledTerm;
     private volatile boolean parked;
     private volatile boolean gathering; // whether the batcher is delaying a small entry to collect more proposals
@@ -340,7 +340,7 @@ public final class ProposalBatcher implements AutoCloseable {
         });
     }
 
-    /** Fails proposals that have timed out. To be called every few 100 ms. */
+    /** Fails proposals that have timed out. To be called every few hundred milliseconds. */
     public void expire() {
         long now = nanoTime.getAsLong();
         long settled = settledTerm;

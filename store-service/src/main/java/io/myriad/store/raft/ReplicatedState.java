@@ -17,14 +17,15 @@ public interface ReplicatedState {
     Snapshot snapshot();
 
     /**
-     * Adds the full state, which only other members need, to a snapshot directory written by this member. Any thread.
+     * Adds the full state, which only other members need, to a snapshot directory written by this member. May be called
+     * from any thread.
      */
     void addFullState(Path directory) throws IOException;
 
     /** Replaces the state with that of a snapshot directory. */
     void load(Path directory) throws IOException;
 
-    /** Whether a member was removed, according to the state. Any thread. */
+    /** Whether a member was removed, according to the state. May be called from any thread. */
     boolean isRemoved(long memberId);
 
     /** Called when this member has become the leader and has applied all entries committed in earlier terms. */
@@ -43,7 +44,7 @@ public interface ReplicatedState {
     interface Snapshot extends AutoCloseable {
         /**
         * Writes the state, synced to disk, and returns the names of all files of the snapshot, including those that
-         * {@link #addFullState} adds later. Any thread.
+         * {@link #addFullState} adds later. May be called from any thread.
         */
         String[] write(Path directory) throws IOException;
 

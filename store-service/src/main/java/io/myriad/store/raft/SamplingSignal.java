@@ -6,9 +6,9 @@ import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
 /**
- * Keeps the signal that the JVM uses to sample threads. JRaft installs its own handler when its node class is loaded;
- * a Flight Recorder recording would then contain no samples, and each attempt would leave three files in the working
- * directory.
+ * Preserves the JVM's handler for the signal that it uses to sample threads. JRaft installs its own handler when its
+ * node class is loaded; a Flight Recorder recording would then contain no samples, and each attempt would leave three
+ * files in the working directory.
  */
 final class SamplingSignal {
 

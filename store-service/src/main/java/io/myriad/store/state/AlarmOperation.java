@@ -13,8 +13,8 @@ import io.myriad.store.api.AlarmType;
 import io.myriad.store.wire.WireMessage;
 
 /**
- * Applies an {@code AlarmRequest} to the {@link Alarms}. The response lists the alarms that were changed, and not
- * those that did not exist.
+ * Applies an {@code AlarmRequest} to the {@link Alarms}. The response lists the affected alarms; deactivating an
+ * inactive alarm lists none.
  */
 public final class AlarmOperation {
 

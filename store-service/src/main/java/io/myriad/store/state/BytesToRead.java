@@ -6,7 +6,7 @@ import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.RangeQuery;
 import io.myriad.store.mvcc.StoreView;
 
-/** Estimates how many bytes a response needs that are not in memory, from the index alone. */
+/** Estimates from the index alone how many bytes of evicted values a response needs. */
 final class BytesToRead {
 
     private BytesToRead() {}

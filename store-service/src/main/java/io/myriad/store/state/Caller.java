@@ -3,7 +3,7 @@ package io.myriad.store.state;
 /**
  * The user that makes a request.
  *
- * @param name of the user; empty if not authenticated
+ * @param name the user name; empty if not authenticated
  * @param authRevision the auth revision at which the user was authenticated
  */
 public record Caller(String name, long authRevision) {

@@ -40,7 +40,7 @@ public enum Command {
     ROLE_REVOKE_PERMISSION(22),
     /** The first leader sets the initial members: a MemberListResponse. Has no effect if they are already set. */
     MEMBERS_INITIAL(23),
-    /** The maximum number of learners (4 bytes), then the {@code Member} to add. */
+    /** Adds a member. The payload is the maximum number of learners (4 bytes), then the {@code Member}. */
     MEMBER_ADD(24),
     MEMBER_REMOVE(25),
     MEMBER_UPDATE(26),

@@ -45,7 +45,7 @@ public final class EtcdExport implements AutoCloseable {
         source = new SnapshotSource(machine.store());
     }
 
-    /** Writes a database into an empty file. Any thread. */
+    /** Writes a database into an empty file. May be called from any thread. */
     public void write(FileChannel file) throws IOException {
         BoltWriter out = new BoltWriter(file);
         writeAlarms(out);

@@ -138,7 +138,7 @@ final class EtcdImport {
         database.visit(EtcdBuckets.KEY, (key, value) -> {
             EtcdBuckets.Revision revision = EtcdBuckets.Revision.of(key);
             newest[0] = Math.max(newest[0], revision.main());
-            // An empty one is what `etcdutl snapshot restore --bump-revision` leaves to raise the revision.
+            // Skip empty values, which `etcdutl snapshot restore --bump-revision` writes only to raise the revision.
             if (value.hasRemaining()) {
                 readVersion(revision, value);
             }

@@ -70,7 +70,7 @@ public sealed interface Operation {
     /** A {@code RequestOp} of a transaction that has no request set. */
     record Empty() implements Operation {}
 
-    /** One comparison of a transaction: true when it holds for every key of the range. */
+    /** One comparison of a transaction. It is true if it holds for every key of the range. */
     record Comparison(Outcome outcome, Field field, KeyRange keys, long number, Slice value) {
 
         /** The comparison operator. Ordinals match {@code Compare.CompareResult}. */

@@ -473,7 +473,7 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** See {@link PageFile#restedNanos}. Any thread. */
+    /** See {@link PageFile#restedNanos}. May be called from any thread. */
     public long restedNanos() {
         return file.restedNanos();
     }

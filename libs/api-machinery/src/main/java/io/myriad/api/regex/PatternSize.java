@@ -131,7 +131,7 @@ final class PatternSize {
     private int position;
     private boolean folds;
     private long captureCount;
-    /** The weight of everything but instructions. Repetitions do not multiply it. */
+    /** The weight of the pattern's tables, as opposed to its instructions. Repetitions do not multiply it. */
     private long tableWeight = WEIGHT_OF_EMPTY_PATTERN;
 
     private PatternSize(String text) {
@@ -140,7 +140,7 @@ final class PatternSize {
     }
 
     /**
-     * The memory and work that compiling a pattern takes, in instructions.
+     * Returns the weight of a pattern: the memory and work needed to compile it, in units of one instruction.
      *
      * @throws IllegalArgumentException with Go's message if the pattern exceeds a limit
      */

@@ -6,7 +6,7 @@ import java.util.function.LongConsumer;
 
 import com.google.re2j.Matcher;
 
-/** Matches patterns for one request, and charges the compilation of each pattern once. Used by one thread. */
+/** Matches patterns for one request, and charges the compilation of each pattern once. Not thread-safe. */
 public final class RegexSession {
     /** Steps charged for a rejected pattern, because RE2J may have parsed most of it. */
     private static final long STEPS_OF_REJECTED_PATTERN = 10_000_000;

@@ -215,7 +215,8 @@ public final class CronSchedule {
             } else if (!fields.hasDay(time)) {
                 time = advanceTo(time, time.toLocalDate().plusDays(1));
             } else if (!fields.hours.has(time.getHour())) {
-                // Truncating the local time instead can cross a change of offset backwards, and never terminate.
+                // Advance by seconds: truncating the local time could cross a UTC offset change backwards and loop
+                // forever.
                 time = time.plusSeconds(3600 - time.getMinute() * 60L - time.getSecond());
             } else if (!fields.minutes.has(time.getMinute()) || time.getSecond() != 0) {
                 time = time.plusSeconds(60L - time.getSecond());

@@ -134,7 +134,7 @@ public final class Cluster {
         }
     }
 
-    /** Runs the periodic membership checks. To be called every few 100 ms. */
+    /** Runs the periodic membership checks. To be called every few hundred milliseconds. */
     public void doWork() {
         if (!raftLog.leadership().local()) {
             raftLog.group().watchLeader();

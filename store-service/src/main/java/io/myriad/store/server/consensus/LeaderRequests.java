@@ -102,7 +102,7 @@ public final class LeaderRequests {
         request.ask();
     }
 
-    /** Repeats open requests when there is a new leader. To be called every few 100 ms. */
+    /** Repeats open requests when there is a new leader. To be called every few hundred milliseconds. */
     public void doWork() {
         ReplicatedLog.Leadership leader = log.leadership();
         for (Request request : open) {

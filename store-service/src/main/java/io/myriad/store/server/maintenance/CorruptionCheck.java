@@ -176,7 +176,7 @@ public final class CorruptionCheck {
     private void compareNewest() throws InterruptedException {
         RevisionHash before = RevisionHash.of(views, 0);
         if (before.status() != RevisionStatus.AVAILABLE) {
-            // Interrupted by compactions repeatedly; try again at the next interval.
+            // Compactions kept invalidating the hash; try again at the next interval.
             return;
         }
         Map<Long, Checksum> others = ask(before.revision());

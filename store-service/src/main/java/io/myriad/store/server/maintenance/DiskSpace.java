@@ -17,13 +17,16 @@ import org.slf4j.LoggerFactory;
 public final class DiskSpace {
 
     /**
-     * Below this, writes that add data are rejected: several times the space for the next log file and all entries in
-     * flight.
+     * Free space below which writes that add data are rejected: several times the size of the next log file and all
+     * in-flight entries.
      */
     static final long RESERVED_BYTES = 32L << 20;
     /** Free space below which all writes are rejected. */
     static final long LAST_BYTES = 8L << 20;
-    /** Below this, only deletes are accepted; above it also updates, so that clients can mark objects for deletion. */
+    /**
+     * Free space below which only deletes are accepted. Above it updates are accepted too, so that clients can mark
+     * objects for deletion.
+     */
     static final long UPDATE_BYTES = 16L << 20;
     /** At or above this, all writes are accepted again. */
     static final long ENOUGH_BYTES = 48L << 20;

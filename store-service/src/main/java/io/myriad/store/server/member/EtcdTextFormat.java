@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewrites a Prometheus page where the Java client library differs from etcd. The library removes {@code _total} from the
- * names of gauges and appends it to those of counters, and it writes {@code 1.0} where tools for etcd expect {@code 1}.
+ * Rewrites a Prometheus page where the Java client library differs from etcd. The library removes {@code _total} from
+ * the names of gauges and appends it to those of counters, and it writes {@code 1.0} where tools for etcd expect
+ * {@code 1}.
  */
 final class EtcdTextFormat {
     private static final String TOTAL = "_total";

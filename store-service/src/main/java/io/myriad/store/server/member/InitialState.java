@@ -20,7 +20,7 @@ import io.myriad.store.state.StoreMachine;
 /** Creates the initial state of a member from an etcd snapshot ({@code --initial-snapshot}). */
 public final class InitialState {
 
-    /** No values are cached: they are not read here, and may exceed the memory. */
+    /** A budget that caches no values: they are not read during the import, and may not fit in memory. */
     static final ValueBudget NO_VALUES = new ValueBudget(0, Long.MAX_VALUE);
 
     private InitialState() {}

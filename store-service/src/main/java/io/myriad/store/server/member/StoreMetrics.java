@@ -20,7 +20,9 @@ import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.server.options.Versions;
 import io.myriad.store.state.OperationCounts;
 
-/** The store's metrics, with etcd's names, labels and bucket bounds. Those that do not apply to this store are omitted. */
+/**
+ * The store's metrics, with etcd's names, labels and bucket bounds. Those that do not apply to this store are omitted.
+ */
 public final class StoreMetrics {
     private static final int FSYNC_BUCKETS = 14;
 
