@@ -140,7 +140,7 @@ final class NetworkFunctions {
         return address.getAddress().length == 4 ? address.getHostAddress() : canonical(address);
     }
 
-    /** Formats an address canonically. IPv6 is in lower case, with the longest run of zeros compressed (RFC 5952). */
+    /** Formats an IPv6 address canonically: in lower case, with the longest run of zeros compressed (RFC 5952). */
     private static String canonical(InetAddress address) {
         byte[] bytes = address.getAddress();
         int[] groups = new int[8];

@@ -167,7 +167,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
 
     private void deliver(Delivery delivery) {
         if (delivering || over) {
-            return; // reentrant call: the delivery in progress picks up the new messages
+            return; // the call has ended, or a delivery in progress will pick up the new messages
         }
         delivering = true;
         Context previous = context.attach();

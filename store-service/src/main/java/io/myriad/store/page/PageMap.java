@@ -136,7 +136,7 @@ final class PageMap {
         for (int page = 0; page < pages; page++) {
             long used = first[page >>> 6] | further[page >>> 6];
             if ((page & 63) == 0 && page + 64 <= pages && used == (start < 0 ? -1L : 0)) {
-                page += 63; // skip a word of 64 pages without a run boundary
+                page += 63; // skip 64 pages that are all used or all free
             } else if ((used >>> page & 1) == 0) {
                 start = start < 0 ? page : start;
             } else if (start >= 0) {

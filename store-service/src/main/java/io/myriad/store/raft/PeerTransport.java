@@ -93,8 +93,8 @@ public final class PeerTransport implements AutoCloseable {
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final Map<Endpoint, ChannelFuture> outgoing = new ConcurrentHashMap<>();
     /**
-     * Members whose last connection attempt was not refused. A refusal from one of them means that its process has
-     * ended.
+     * Members that have been connected and have not refused a connection since. A refusal from one of them means that
+     * its process has ended.
      */
     private final Set<Endpoint> reached = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, RpcProcessor<Object>> byRequest = new ConcurrentHashMap<>();

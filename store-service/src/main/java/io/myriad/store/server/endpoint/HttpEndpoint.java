@@ -144,7 +144,10 @@ final class HttpEndpoint {
                 problem == null ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE));
     }
 
-    /** Checks that a read succeeds, and reports the error or null. */
+    /**
+     * Runs a health check and reports its error, or null. A local check only requires that the member has not failed;
+     * otherwise it also needs a leader and a linearizable read.
+     */
     private void check(boolean local, java.util.function.Consumer<@Nullable String> result) {
         String failure = member.failure();
         if (failure != null) {

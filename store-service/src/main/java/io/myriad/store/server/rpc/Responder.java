@@ -26,7 +26,7 @@ public final class Responder {
         this.caller = caller;
     }
 
-    /** Returns the authenticated user of the call. */
+    /** Returns the user that makes the call; anonymous if it is not authenticated. */
     public Caller caller() {
         return caller;
     }
