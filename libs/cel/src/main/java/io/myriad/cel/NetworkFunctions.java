@@ -110,7 +110,7 @@ final class NetworkFunctions {
                     return address;
                 }
             } catch (IllegalArgumentException e) {
-                // Reported below.
+                // Invalid input falls through to the error below.
             }
         }
         throw FunctionTable.failure("IP Address \"" + text + "\" parse error during conversion from string");

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Program {
     private final CelRuntime.Program executable;
     /**
-     * Calls, indexed by the ID of their last argument, so that they can be charged before they run. cel-java reports a
-     * call only after it has returned.
+     * Function calls, indexed by the expression ID of their last argument, so that their cost can be charged before
+     * they run. cel-java reports a call only after it has returned.
      */
     private final @Nullable CelExpr[] calls;
 

@@ -65,7 +65,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
                         Long.parseUnsignedLong(parts.group(2)), Long.parseUnsignedLong(parts.group(3)),
                         pre == null ? List.of() : List.of(pre.split("\\.")));
             } catch (NumberFormatException e) {
-                // Reported below.
+                // Invalid input falls through to the error below.
             }
         }
         throw FunctionTable.failure("\"" + text + "\" is not a semantic version such as 1.2.3");

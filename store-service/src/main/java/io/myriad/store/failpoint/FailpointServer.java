@@ -64,7 +64,7 @@ final class FailpointServer implements AutoCloseable {
                 }
             }
         } catch (NumberFormatException e) {
-            // Reported below.
+            // Invalid input falls through to the error below.
         }
         throw new IllegalArgumentException("invalid value \"" + address + "\" for " + Failpoints.ADDRESS_VARIABLE
                 + ": expected HOST:PORT with a loopback host such as 127.0.0.1");

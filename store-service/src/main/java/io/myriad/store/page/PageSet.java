@@ -28,7 +28,10 @@ final class PageSet {
     private static final int SUMMARY = 64;
 
     private long[] @Nullable [] blocks = new long[0][];
-    /** One bit per existing block. A second level has one bit per non-zero word of this array. */
+    /**
+     * Summary bitmap with one bit per allocated block of pages. A second-level summary has one bit per non-zero word of
+     * it.
+     */
     private long[] present = new long[0];
     private long[] presentSummary = new long[0];
     private int size;

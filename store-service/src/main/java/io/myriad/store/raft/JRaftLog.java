@@ -75,8 +75,8 @@ public final class JRaftLog implements ReplicatedLog {
     private static final RaftError LOG_KEPT = RaftError.EAGAIN;
     private static final Outcome[] OUTCOMES = Outcome.values();
     /**
-     * Effectively no timeout: a member responds only when it has received the whole snapshot. Other requests detect
-     * whether it is alive.
+     * Timeout of an InstallSnapshot request, effectively unlimited: a follower responds only when it has received the
+     * whole snapshot. Other requests detect whether it is alive.
      */
     private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.DAYS.toMillis(1);
     private static final int EVENT_RING_SIZE = 1024;

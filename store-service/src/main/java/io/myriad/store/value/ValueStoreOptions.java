@@ -85,7 +85,7 @@ public record ValueStoreOptions(boolean tls, @Nullable Path authorities, @Nullab
                 return database;
             }
         } catch (NumberFormatException e) {
-            // Reported below.
+            // Invalid input falls through to the error below.
         }
         throw wrong("database must be a number from 0");
     }

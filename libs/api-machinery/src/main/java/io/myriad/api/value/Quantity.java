@@ -415,7 +415,7 @@ public final class Quantity implements Comparable<Quantity> {
                     return power;
                 }
             } catch (NumberFormatException e) {
-                // Reported below.
+                // Invalid input falls through to the error below.
             }
             throw new IllegalArgumentException(SUFFIX_WRONG);
         }

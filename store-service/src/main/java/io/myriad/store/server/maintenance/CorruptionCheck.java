@@ -282,7 +282,7 @@ public final class CorruptionCheck {
             try {
                 bytes = each.getValue().get(timeoutNanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                // Reported below.
+                // The missing response is logged below.
             }
             if (bytes == null || bytes.length != ANSWER_BYTES) {
                 log.warn("No checksum from member {} at revision {}", hex(each.getKey()), revision);

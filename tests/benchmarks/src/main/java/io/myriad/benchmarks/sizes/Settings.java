@@ -55,7 +55,7 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Reported below.
+            // Invalid input falls through to the error below.
         }
         throw new IllegalArgumentException(
                 arguments[at - 1] + ": a number from " + min + " to " + max + " is expected");

@@ -55,7 +55,7 @@ record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Se
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Reported below.
+            // Invalid input falls through to the error below.
         }
         throw new IllegalArgumentException(flag + ": a number from 1 to " + max + " is expected");
     }
