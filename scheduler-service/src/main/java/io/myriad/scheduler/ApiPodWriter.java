@@ -19,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.value.Timestamps;
-import io.myriad.api.volume.VolumeWish;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -30,6 +29,9 @@ import io.myriad.control.client.TransportException;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.events.ObjectReference;
+import io.myriad.model.storage.ClaimSpec;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
 import io.myriad.scheduler.core.VolumeNeeds;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
@@ -37,8 +39,6 @@ import io.myriad.scheduler.extender.HttpExtenders;
 import io.myriad.scheduler.loop.Input;
 import io.myriad.scheduler.loop.PodWriter;
 import io.myriad.scheduler.model.Pod;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
 
 /**
  * Writes bindings, pod conditions and preemptions through the API client, with a limit on requests in flight. Of
@@ -124,12 +124,12 @@ final class ApiPodWriter implements PodWriter {
     @Override
     public void supply(Pod pod, VolumeNeeds.Supply volumes) {
         ObjectNode selection = JsonNodeFactory.instance.objectNode();
-        selection.putObject("metadata").putObject("annotations").put(VolumeClaim.SELECTED_NODE, pod.node());
+        selection.putObject("metadata").putObject("annotations").put(PersistentVolumeClaim.SELECTED_NODE, pod.node());
         for (String claim : volumes.made()) {
             supply(pod, ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(pod.namespace()).named(claim), selection);
         }
-        volumes.given().forEach((wish, volume) -> supply(pod,
-                ApiPath.of(Resources.PERSISTENT_VOLUMES).named(volume.offer().name()), gift(wish, volume)));
+        volumes.given().forEach((spec, volume) -> supply(pod,
+                ApiPath.of(Resources.PERSISTENT_VOLUMES).named(volume.name()), gift(spec, volume)));
     }
 
     private void supply(Pod pod, ApiPath path, ObjectNode patch) {
@@ -142,14 +142,14 @@ final class ApiPodWriter implements PodWriter {
     }
 
     /** Only on the version that was chosen; the controller that binds claims does the rest. */
-    private static ObjectNode gift(VolumeWish wish, Volume volume) {
+    private static ObjectNode gift(ClaimSpec spec, PersistentVolume volume) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("resourceVersion", volume.resourceVersion());
-        if (!volume.offer().isClaimed()) {
+        if (!volume.isClaimed()) {
             metadata.putObject("annotations").put("pv.kubernetes.io/bound-by-controller", "yes");
         }
         patch.putObject("spec").putObject("claimRef").put("apiVersion", "v1").put("kind", "PersistentVolumeClaim")
-                .put("namespace", wish.namespace()).put("name", wish.name()).put("uid", wish.uid());
+                .put("namespace", spec.namespace()).put("name", spec.name()).put("uid", spec.uid());
         return patch;
     }
 

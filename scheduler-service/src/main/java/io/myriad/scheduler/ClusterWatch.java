@@ -16,6 +16,9 @@ import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceClass;
 import io.myriad.scheduler.device.DeviceSlice;
@@ -30,9 +33,6 @@ import io.myriad.scheduler.model.NodeReader;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
 import io.myriad.scheduler.model.Workload;
 
 /** Watches the objects that scheduling depends on and passes their changes to the loop. */
@@ -66,11 +66,11 @@ final class ClusterWatch {
                         now == null ? null : LabelSelector.ofLabels(now)));
         follow(InformerSpec.of(Resources.POD_DISRUPTION_BUDGETS, object -> DisruptionBudget.read(object.tree())),
                 (key, before, now) -> new Input.BudgetSeen(key.namespace(), key.name(), now));
-        follow(InformerSpec.of(Resources.PERSISTENT_VOLUME_CLAIMS, object -> VolumeClaim.read(object.tree())),
+        follow(InformerSpec.of(Resources.PERSISTENT_VOLUME_CLAIMS, object -> PersistentVolumeClaim.of(object.tree())),
                 (key, before, now) -> new Input.ClaimSeen(key.namespace(), key.name(), before, now));
-        follow(InformerSpec.of(Resources.PERSISTENT_VOLUMES, object -> Volume.read(object.tree())),
+        follow(InformerSpec.of(Resources.PERSISTENT_VOLUMES, object -> PersistentVolume.of(object.tree())),
                 (key, before, now) -> new Input.VolumeSeen(key.name(), before, now));
-        follow(InformerSpec.of(Resources.STORAGE_CLASSES, object -> StorageClass.read(object.tree())),
+        follow(InformerSpec.of(Resources.STORAGE_CLASSES, object -> StorageClass.of(object.tree())),
                 (key, before, now) -> new Input.StorageClassSeen(key.name(), before, now));
         follow(InformerSpec.of(Resources.CSI_DRIVERS, object -> CsiDriver.read(object.tree())),
                 (key, before, now) -> new Input.DriverSeen(key.name(), now));

@@ -8,8 +8,8 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.PodReader;
-import io.myriad.controller.model.Taint;
-import io.myriad.controller.model.Toleration;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 
 /**
  * Decides which nodes should run a DaemonSet's pods.
@@ -42,8 +42,8 @@ record Placement(String nodeName, NodeRequirement nodes, List<Toleration> tolera
 
     private boolean tolerates(Node node, boolean running) {
         for (Taint taint : node.taints()) {
-            boolean keepsAway = taint.effect().equals(Taint.NO_EXECUTE)
-                    || !running && taint.effect().equals(Taint.NO_SCHEDULE);
+            boolean keepsAway = taint.effect() == Taint.Effect.NO_EXECUTE
+                    || !running && taint.effect() == Taint.Effect.NO_SCHEDULE;
             if (keepsAway && tolerations.stream().noneMatch(toleration -> toleration.tolerates(taint))) {
                 return false;
             }

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Index;
-import io.myriad.controller.model.Taint;
-import io.myriad.controller.model.Toleration;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 
 /**
  * The cached fields of an allocated ResourceClaim. Unallocated claims are not cached.
@@ -66,14 +66,10 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
         }
         List<Device> devices = new ArrayList<>();
         for (JsonNode result : status.path("allocation").path("devices").path("results")) {
-            List<Toleration> tolerations = new ArrayList<>();
-            for (JsonNode one : result.path("tolerations")) {
-                if (one.path("effect").asString("").equals(Taint.NO_EXECUTE)) {
-                    tolerations.add(Toleration.of(ObjectView.of(one)));
-                }
-            }
+            List<Toleration> tolerations = Toleration.allOf(ObjectView.of(result.path("tolerations"))).stream()
+                    .filter(toleration -> toleration.effect() == Taint.Effect.NO_EXECUTE).toList();
             devices.add(new Device(result.path("driver").asString("") + "/" + result.path("pool").asString(""),
-                    result.path("device").asString(""), List.copyOf(tolerations)));
+                    result.path("device").asString(""), tolerations));
         }
         List<User> pods = new ArrayList<>();
         for (JsonNode user : status.path("reservedFor")) {
@@ -111,13 +107,13 @@ record AllocatedClaim(List<Device> devices, List<User> pods) {
         long seconds = Long.MAX_VALUE;
         for (Toleration toleration : device.tolerations) {
             if (toleration.tolerates(taint)) {
-                if (toleration.seconds() < 0) {
+                if (toleration.seconds() == Toleration.FOREVER) {
                     return null;
                 }
                 seconds = Math.min(seconds, toleration.seconds());
             }
         }
-        Instant added = taint.added() == null ? Instant.EPOCH : taint.added();
+        Instant added = taint.timeAdded() == null ? Instant.EPOCH : taint.timeAdded();
         return seconds == Long.MAX_VALUE ? added : added.plusSeconds(seconds);
     }
 }

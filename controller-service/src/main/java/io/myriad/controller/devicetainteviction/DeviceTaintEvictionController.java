@@ -34,6 +34,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Disruption;
+import io.myriad.model.taint.Taint;
 
 /** Deletes pods whose devices have a NoExecute taint that their claims do not tolerate. */
 public final class DeviceTaintEvictionController implements LoopController {
@@ -257,8 +258,8 @@ public final class DeviceTaintEvictionController implements LoopController {
     }
 
     private RuleReport report(TaintRule rule) {
-        String effect = rule.taint().effect();
-        boolean simulated = effect.equals("None");
+        Taint.Effect effect = rule.taint().effect();
+        boolean simulated = effect == Taint.Effect.NONE;
         int affected = 0;
         Set<String> namespaces = new HashSet<>();
         if (simulated || rule.evicts()) {

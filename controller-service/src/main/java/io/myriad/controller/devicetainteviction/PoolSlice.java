@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.codec.ObjectView;
 import io.myriad.control.informer.Index;
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 /**
  * The cached fields of a ResourceSlice.
@@ -28,7 +28,7 @@ record PoolSlice(String pool, long generation, Map<String, List<Taint>> taints) 
         for (JsonNode device : spec.path("devices")) {
             for (JsonNode one : device.path("taints")) {
                 Taint taint = Taint.of(ObjectView.of(one));
-                if (taint.effect().equals(Taint.NO_EXECUTE)) {
+                if (taint.effect() == Taint.Effect.NO_EXECUTE) {
                     taints.computeIfAbsent(device.path("name").asString(""), any -> new ArrayList<>()).add(taint);
                 }
             }

@@ -1,6 +1,6 @@
 package io.myriad.controller.devicetainteviction;
 
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 /** The EvictionInProgress condition of a DeviceTaintRule, which reports what it evicts or would evict. */
 record RuleReport(boolean inProgress, String reason, String message) {
@@ -11,16 +11,16 @@ record RuleReport(boolean inProgress, String reason, String message) {
      * @param published the number of devices that the rule selects; counted only for the effect None
      * @param allocated the number of those that are allocated; counted only for the effect None
      */
-    static RuleReport of(String effect, int pods, int namespaces, int evicted, int published, int allocated) {
+    static RuleReport of(Taint.Effect effect, int pods, int namespaces, int evicted, int published, int allocated) {
         String gone = evicted == 0 ? "" : count(evicted, "pod", "pods") + " evicted since starting the controller.";
         String where = count(namespaces, "namespace", "different namespaces");
-        if (effect.equals(Taint.NO_EXECUTE)) {
+        if (effect == Taint.Effect.NO_EXECUTE) {
             return pods == 0
                     ? new RuleReport(false, evicted > 0 ? "Completed" : "NotStarted", gone)
                     : new RuleReport(true, "PodsPendingEviction",
                             join(count(pods, "pod needs", "pods need") + " to be evicted in " + where + ".", gone));
         }
-        if (effect.equals("None")) {
+        if (effect == Taint.Effect.NONE) {
             return new RuleReport(false, "NoEffect",
                     join(count(published, "published device", "published devices") + " selected. "
                             + count(allocated, "allocated device", "allocated devices") + " selected. "

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 /**
  * The cached fields of a DeviceTaintRule.
@@ -34,13 +34,13 @@ record TaintRule(String name, String uid, long generation, JsonNode selector, Ta
     }
 
     boolean evicts() {
-        return taint.effect().equals(Taint.NO_EXECUTE);
+        return taint.effect() == Taint.Effect.NO_EXECUTE;
     }
 
     /** Returns this rule with the effect NoExecute, for a dry run. */
     TaintRule evicting() {
         return new TaintRule(name, uid, generation, selector,
-                new Taint(taint.key(), taint.value(), Taint.NO_EXECUTE, taint.added()), reported);
+                new Taint(taint.key(), taint.value(), Taint.Effect.NO_EXECUTE, taint.timeAdded()), reported);
     }
 
     boolean selects(AllocatedClaim.Device device) {

@@ -21,10 +21,10 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.ClaimUse;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.VolumeClaim;
 import io.myriad.controller.pods.Ownership;
 
 /**
@@ -34,7 +34,7 @@ import io.myriad.controller.pods.Ownership;
 public final class EphemeralVolumeController implements LoopController {
     private final ControllerContext context;
     private final Informer<Pod> pods;
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedClaim> claims;
     private final EventRecorder recorder;
     private final Counter attempts;
     private final Counter failures;
@@ -59,7 +59,7 @@ public final class EphemeralVolumeController implements LoopController {
         });
         claims.addHandler(new InformerHandler<>() {
             @Override
-            public void deleted(ObjectKey key, VolumeClaim last) {
+            public void deleted(ObjectKey key, CachedClaim last) {
                 pods.byIndex(ClusterInformers.PODS_BY_CLAIM, key.toString())
                         .forEach(pod -> loop.enqueue(pod.meta().key()));
             }
@@ -81,7 +81,7 @@ public final class EphemeralVolumeController implements LoopController {
     }
 
     private boolean hasClaim(Pod pod, ClaimUse use) {
-        VolumeClaim claim = claims.get(pod.meta().namespace(), use.claim());
+        CachedClaim claim = claims.get(pod.meta().namespace(), use.claim());
         return claim != null && claim.isOf(pod);
     }
 

@@ -87,7 +87,9 @@ public final class ControlLoop<K> implements Controller {
     }
 
     /** Whether the workers are running, which is the case while this replica is the leader. */
-    public boolean isRunning() { return queue != null; }
+    public boolean isRunning() {
+        return queue != null;
+    }
 
     /** Enqueues a key. A standby only remembers it. */
     public void enqueue(K key) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import tools.jackson.databind.JsonNode;
 
@@ -60,23 +59,23 @@ public final class ClusterInformers {
     public static final Index<CachedObject> BUDGETS_BY_NAMESPACE = Index.byNamespace();
 
     /** Indexes unclaimed volumes by storage class name. */
-    public static final Index<Volume> FREE_VOLUMES_BY_CLASS = new Index<>("class",
-            (key, volume) -> volume.offer().isFree() ? List.of(volume.offer().className()) : List.of());
+    public static final Index<CachedVolume> FREE_VOLUMES_BY_CLASS = new Index<>("class",
+            (key, volume) -> volume.fields().isFree() ? List.of(volume.fields().className()) : List.of());
     /** Indexes volumes by {@code namespace/name} of the claim in their {@code claimRef}. */
-    public static final Index<Volume> VOLUMES_BY_CLAIM = new Index<>("claim",
+    public static final Index<CachedVolume> VOLUMES_BY_CLAIM = new Index<>("claim",
             (key, volume) -> volume.claim() == null ? List.of() : List.of(volume.claim().toString()));
-    public static final Index<Volume> VOLUMES_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
-            (key, volume) -> volume.offer().attributesClass().isEmpty()
+    public static final Index<CachedVolume> VOLUMES_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
+            (key, volume) -> volume.fields().attributesClass().isEmpty()
                     ? List.of()
-                    : List.of(volume.offer().attributesClass()));
-    public static final Index<VolumeClaim> CLAIMS_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
-            (key, claim) -> claim.attributesClasses());
+                    : List.of(volume.fields().attributesClass()));
+    public static final Index<CachedClaim> CLAIMS_BY_ATTRIBUTES_CLASS = new Index<>("attributes-class",
+            (key, claim) -> claim.fields().attributesClasses());
 
     /** Indexes unbound claims by storage class name, which is empty if they have none. */
-    public static final Index<VolumeClaim> UNBOUND_CLAIMS_BY_CLASS = new Index<>("class",
-            (key, claim) -> claim.phase().equals("Bound")
+    public static final Index<CachedClaim> UNBOUND_CLAIMS_BY_CLASS = new Index<>("class",
+            (key, claim) -> claim.fields().phase().equals("Bound")
                     ? List.of()
-                    : List.of(Objects.requireNonNullElse(claim.className(), "")));
+                    : List.of(claim.fields().className()));
 
     private final InformerFactory factory;
     private final MetaReader metadata = new MetaReader();
@@ -109,12 +108,13 @@ public final class ClusterInformers {
             .of(Resources.POD_DISRUPTION_BUDGETS, this::budget)
             .indexed(BUDGETS_BY_NAMESPACE);
     private final VolumeReader volumeReader = new VolumeReader(metadata);
-    private final InformerSpec<Volume> volumes = InformerSpec.of(Resources.PERSISTENT_VOLUMES, volumeReader::volume)
+    private final InformerSpec<CachedVolume> volumes = InformerSpec
+            .of(Resources.PERSISTENT_VOLUMES, volumeReader::volume)
             .indexed(FREE_VOLUMES_BY_CLASS, VOLUMES_BY_CLAIM, VOLUMES_BY_ATTRIBUTES_CLASS);
-    private final InformerSpec<VolumeClaim> volumeClaims = InformerSpec
+    private final InformerSpec<CachedClaim> volumeClaims = InformerSpec
             .of(Resources.PERSISTENT_VOLUME_CLAIMS, volumeReader::claim)
             .indexed(CLAIMS_BY_ATTRIBUTES_CLASS, UNBOUND_CLAIMS_BY_CLASS);
-    private final InformerSpec<StorageClass> storageClasses = InformerSpec.of(Resources.STORAGE_CLASSES,
+    private final InformerSpec<CachedStorageClass> storageClasses = InformerSpec.of(Resources.STORAGE_CLASSES,
             volumeReader::storageClass);
     private final InformerSpec<CachedObject> volumeAttributesClasses = InformerSpec
             .of(Resources.VOLUME_ATTRIBUTES_CLASSES, this::unselecting);
@@ -201,15 +201,15 @@ public final class ClusterInformers {
         return factory.informer(disruptionBudgets);
     }
 
-    public Informer<Volume> volumes() {
+    public Informer<CachedVolume> volumes() {
         return factory.informer(volumes);
     }
 
-    public Informer<VolumeClaim> volumeClaims() {
+    public Informer<CachedClaim> volumeClaims() {
         return factory.informer(volumeClaims);
     }
 
-    public Informer<StorageClass> storageClasses() {
+    public Informer<CachedStorageClass> storageClasses() {
         return factory.informer(storageClasses);
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.control.events.ObjectReference;
+import io.myriad.model.taint.Taint;
 
 /**
  * The cached fields of a Node.

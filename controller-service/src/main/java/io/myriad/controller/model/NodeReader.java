@@ -10,6 +10,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
+import io.myriad.model.taint.Taint;
 
 /** Converts API objects to {@link Node}s. Thread-safe. */
 final class NodeReader implements Extractor<Node> {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.control.events.ObjectReference;
+import io.myriad.model.taint.Toleration;
 
 /**
  * The cached fields of a Pod.

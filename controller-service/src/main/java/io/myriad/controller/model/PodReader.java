@@ -17,6 +17,7 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
+import io.myriad.model.taint.Toleration;
 
 /** Converts API objects to {@link Pod}s. Thread-safe. */
 public final class PodReader implements Extractor<Pod> {
@@ -173,9 +174,7 @@ public final class PodReader implements Extractor<Pod> {
 
     /** Reads the tolerations from a pod's spec. */
     public static List<Toleration> tolerations(ObjectView spec) {
-        List<Toleration> tolerations = new ArrayList<>(2);
-        spec.at("tolerations").forEach(one -> tolerations.add(Toleration.of(one)));
-        return List.copyOf(tolerations);
+        return Toleration.allOf(spec.at("tolerations"));
     }
 
     private static int integer(String text) {

@@ -35,8 +35,8 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.Taint;
 import io.myriad.metrics.LogMarkers;
+import io.myriad.model.taint.Taint;
 
 /**
  * Monitors the Leases and statuses of nodes. A node without a heartbeat for the grace period gets the conditions
@@ -323,12 +323,12 @@ public final class NodeLifecycleController implements Controller {
         patch.putObject("metadata").put("resourceVersion", node.meta().resourceVersion());
         ArrayNode taints = patch.putObject("spec").putArray("taints");
         for (Taint taint : wanted) {
-            ObjectNode one = taints.addObject().put("key", taint.key()).put("effect", taint.effect());
+            ObjectNode one = taints.addObject().put("key", taint.key()).put("effect", taint.effect().text());
             if (!taint.value().isEmpty()) {
                 one.put("value", taint.value());
             }
-            if (taint.added() != null) {
-                one.put("timeAdded", Timestamps.format(taint.added()));
+            if (taint.timeAdded() != null) {
+                one.put("timeAdded", Timestamps.format(taint.timeAdded()));
             }
         }
         writes.wrote(name, nodes,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.myriad.controller.model.Node;
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 /** Computes a node's taints from its conditions. */
 final class NodeTaints {
@@ -38,19 +38,19 @@ final class NodeTaints {
         List<Taint> wanted = new ArrayList<>();
         for (Rule rule : RULES) {
             if (status(node, rule.condition).equals(rule.status)) {
-                wanted.add(new Taint(rule.key, "", Taint.NO_SCHEDULE, now));
+                wanted.add(new Taint(rule.key, "", Taint.Effect.NO_SCHEDULE, now));
             }
         }
         if (node.unschedulable()) {
-            wanted.add(new Taint(UNSCHEDULABLE, "", Taint.NO_SCHEDULE, now));
+            wanted.add(new Taint(UNSCHEDULABLE, "", Taint.Effect.NO_SCHEDULE, now));
         }
         String lost = lostKey(node);
         if (noExecute && !lost.isEmpty()) {
-            wanted.add(new Taint(lost, "", Taint.NO_EXECUTE, lostSince(node, now)));
+            wanted.add(new Taint(lost, "", Taint.Effect.NO_EXECUTE, lostSince(node, now)));
         }
         List<Taint> result = new ArrayList<>();
         for (Taint there : node.taints()) {
-            boolean ours = there.effect().equals(Taint.NO_SCHEDULE) && OURS.contains(there.key()) || marksLost(there);
+            boolean ours = there.effect() == Taint.Effect.NO_SCHEDULE && OURS.contains(there.key()) || marksLost(there);
             if (!ours || wanted.stream().anyMatch(there::matches)) {
                 result.add(there);
             }
@@ -69,7 +69,7 @@ final class NodeTaints {
      */
     private static Instant lostSince(Node node, Instant now) {
         for (Taint taint : node.taints()) {
-            Instant added = taint.added();
+            Instant added = taint.timeAdded();
             if (marksLost(taint) && added != null) {
                 return added;
             }
@@ -78,7 +78,7 @@ final class NodeTaints {
     }
 
     private static boolean marksLost(Taint taint) {
-        return taint.effect().equals(Taint.NO_EXECUTE)
+        return taint.effect() == Taint.Effect.NO_EXECUTE
                 && (taint.key().equals(NOT_READY) || taint.key().equals(UNREACHABLE));
     }
 

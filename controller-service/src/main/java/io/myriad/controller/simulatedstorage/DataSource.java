@@ -3,8 +3,8 @@ package io.myriad.controller.simulatedstorage;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedVolume;
 
 /** The data source from which a claim's volume is populated. */
 record DataSource(String group, String kind, String name) {
@@ -29,14 +29,14 @@ record DataSource(String group, String kind, String name) {
      *
      * @param volume the source's volume, or null
      */
-    static String cloneProblem(VolumeClaim clone, @Nullable VolumeClaim source, @Nullable Volume volume) {
+    static String cloneProblem(CachedClaim clone, @Nullable CachedClaim source, @Nullable CachedVolume volume) {
         if (source == null) {
             return "the source claim does not exist";
         }
         if (source.meta().terminating()) {
             return "the source claim is being deleted";
         }
-        if (!source.phase().equals("Bound") || volume == null) {
+        if (!source.fields().phase().equals("Bound") || volume == null) {
             return "the source claim is not bound";
         }
         if (!volume.object().tree().path("spec").path("csi").path("driver").asString("")
@@ -46,13 +46,13 @@ record DataSource(String group, String kind, String name) {
         if (!mode(source).equals(mode(clone))) {
             return "the source claim has the volume mode " + mode(source) + ", not " + mode(clone);
         }
-        return clone.requested().compareTo(source.requested()) < 0
-                ? "the requested size " + clone.requested() + " is less than that of the source claim, "
-                        + source.requested()
+        return clone.fields().requested().compareTo(source.fields().requested()) < 0
+                ? "the requested size " + clone.fields().requested() + " is less than that of the source claim, "
+                        + source.fields().requested()
                 : "";
     }
 
-    private static String mode(VolumeClaim claim) {
+    private static String mode(CachedClaim claim) {
         return claim.object().tree().path("spec").path("volumeMode").asString("Filesystem");
     }
 }

@@ -24,10 +24,10 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedStorageClass;
+import io.myriad.controller.model.CachedVolume;
 import io.myriad.controller.model.Node;
-import io.myriad.controller.model.StorageClass;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
 
 /** Provisions, expands and deletes the volumes of StorageClasses whose provisioner is {@value #NAME}. */
 public final class SimulatedProvisioner implements Controller {
@@ -45,9 +45,9 @@ public final class SimulatedProvisioner implements Controller {
             "volumesnapshots");
 
     private final ControllerContext context;
-    private final Informer<VolumeClaim> claims;
-    private final Informer<Volume> volumes;
-    private final Informer<StorageClass> classes;
+    private final Informer<CachedClaim> claims;
+    private final Informer<CachedVolume> volumes;
+    private final Informer<CachedStorageClass> classes;
     private final Informer<Node> nodes;
     private final EventRecorder recorder;
     private final ControlLoop<ObjectKey> claimLoop;
@@ -92,23 +92,24 @@ public final class SimulatedProvisioner implements Controller {
      */
     private long provide(ObjectKey key) {
         String lastReport = reported.remove(key);
-        VolumeClaim claim = claims.get(key);
-        if (claim != null && claim.grows()) {
+        CachedClaim claim = claims.get(key);
+        if (claim != null && claim.fields().needsExpansion()) {
             ApiErrors.ignoreNotFound(() -> resize(claim));
             return Reconciler.DONE;
         }
-        if (claim == null || !claim.volumeName().isEmpty() || claim.className() == null
+        if (claim == null || !claim.fields().volumeName().isEmpty() || claim.fields().storageClassName() == null
                 || claim.meta().terminating()) {
             return Reconciler.DONE;
         }
-        StorageClass storageClass = classes.get("", claim.className());
-        if (storageClass == null || !storageClass.provisioner().equals(NAME)) {
+        CachedStorageClass storageClass = classes.get("", claim.fields().storageClassName());
+        if (storageClass == null || !storageClass.fields().provisioner().equals(NAME)) {
             return Reconciler.DONE;
         }
         ObjectNode tree = claim.object().tree();
         JsonNode annotations = tree.path("metadata").path("annotations");
         String node = annotations.path(SELECTED_NODE).asString("");
-        if (!annotations.path(PROVISIONER).asString("").equals(NAME) || storageClass.delayed() && node.isEmpty()
+        if (!annotations.path(PROVISIONER).asString("").equals(NAME)
+                || storageClass.fields().waitsForFirstConsumer() && node.isEmpty()
                 || volumes.get("", SimulatedVolume.name(tree)) != null) {
             return Reconciler.DONE;
         }
@@ -142,13 +143,13 @@ public final class SimulatedProvisioner implements Controller {
     }
 
     /** Returns why a claim or snapshot cannot be used as a data source, or empty if it can. */
-    private String problem(VolumeClaim claim, DataSource source) {
+    private String problem(CachedClaim claim, DataSource source) {
         String namespace = claim.meta().namespace();
         String problem;
         if (source.isClaim()) {
-            VolumeClaim original = claims.get(namespace, source.name());
+            CachedClaim original = claims.get(namespace, source.name());
             problem = DataSource.cloneProblem(claim, original,
-                    original == null ? null : volumes.get("", original.volumeName()));
+                    original == null ? null : volumes.get("", original.fields().volumeName()));
         } else {
             problem = snapshotExists(namespace, source.name()) ? "" : "the snapshot does not exist";
         }
@@ -176,8 +177,8 @@ public final class SimulatedProvisioner implements Controller {
         }
     }
 
-    private void resize(VolumeClaim claim) {
-        Volume volume = volumes.get("", claim.volumeName());
+    private void resize(CachedClaim claim) {
+        CachedVolume volume = volumes.get("", claim.fields().volumeName());
         if (volume == null) {
             return;
         }
@@ -185,12 +186,12 @@ public final class SimulatedProvisioner implements Controller {
         if (!isOurs(tree)) {
             return;
         }
-        String size = claim.requested().toString();
+        String size = claim.fields().requested().toString();
         recorder.record(Event.normal(claim.object().reference(), "Resizing",
-                "External resizer is resizing volume " + claim.volumeName()));
-        if (volume.offer().capacity().compareTo(claim.requested()) < 0) {
+                "External resizer is resizing volume " + claim.fields().volumeName()));
+        if (volume.fields().capacity().compareTo(claim.fields().requested()) < 0) {
             tree.withObject("spec").withObject("capacity").put("storage", size);
-            context.client().update(ApiPath.of(Resources.PERSISTENT_VOLUMES).named(claim.volumeName()), tree);
+            context.client().update(ApiPath.of(Resources.PERSISTENT_VOLUMES).named(claim.fields().volumeName()), tree);
         }
         ObjectNode resized = claim.object().tree();
         resized.withObject("status").withObject("capacity").put("storage", size);
@@ -205,8 +206,8 @@ public final class SimulatedProvisioner implements Controller {
     }
 
     private long delete(ObjectKey key) {
-        Volume volume = volumes.get(key);
-        if (volume == null || !volume.phase().equals("Released") || volume.meta().terminating()) {
+        CachedVolume volume = volumes.get(key);
+        if (volume == null || !volume.fields().phase().equals("Released") || volume.meta().terminating()) {
             return Reconciler.DONE;
         }
         ObjectNode tree = volume.object().tree();

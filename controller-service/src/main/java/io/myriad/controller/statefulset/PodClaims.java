@@ -21,9 +21,9 @@ import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.Informer;
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.VolumeClaim;
 
 /**
  * Manages the PersistentVolumeClaims of one StatefulSet's pods: looks them up, creates them, and sets their owner
@@ -31,7 +31,7 @@ import io.myriad.controller.model.VolumeClaim;
  */
 final class PodClaims implements StatefulSetPlan.ClaimStates {
     /** The dependencies shared by all StatefulSets. */
-    record Access(ApiClient client, Informer<VolumeClaim> informer, EventRecorder recorder) {}
+    record Access(ApiClient client, Informer<CachedClaim> informer, EventRecorder recorder) {}
 
     private final Access access;
     private final ObjectReference owner;
@@ -72,7 +72,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
     }
 
     private @Nullable CachedObject find(String name) {
-        VolumeClaim claim = access.informer.get(owner.namespace(), name);
+        CachedClaim claim = access.informer.get(owner.namespace(), name);
         return claim == null ? null : claim.object();
     }
 

@@ -34,9 +34,9 @@ import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.VolumeClaim;
 import io.myriad.controller.pods.Availability;
 import io.myriad.controller.pods.CountDelays;
 import io.myriad.controller.pods.DeletedPods;
@@ -88,9 +88,9 @@ public final class StatefulSetController implements LoopController {
     /**
      * Enqueues a StatefulSet when a claim is deleted, since a new pod waits for its predecessor's stale claim to go.
      */
-    private final class ClaimHandler implements InformerHandler<VolumeClaim> {
+    private final class ClaimHandler implements InformerHandler<CachedClaim> {
         @Override
-        public void deleted(ObjectKey key, VolumeClaim last) {
+        public void deleted(ObjectKey key, CachedClaim last) {
             for (OwnerReference owner : last.meta().owners()) {
                 int end = owner.name().lastIndexOf('-');
                 if (owner.kind().equals(KIND)) {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.Taint;
-import io.myriad.controller.model.Toleration;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 
 /** Computes when a pod must be evicted for the NoExecute taints of its node. */
 final class Eviction {
@@ -25,15 +25,15 @@ final class Eviction {
     static @Nullable Instant deadline(Pod pod, List<Taint> taints, Instant noticed) {
         Instant earliest = null;
         for (Taint taint : taints) {
-            if (!taint.effect().equals(Taint.NO_EXECUTE)) {
+            if (taint.effect() != Taint.Effect.NO_EXECUTE) {
                 continue;
             }
-            Instant from = taint.added() == null ? noticed : taint.added();
+            Instant from = taint.timeAdded() == null ? noticed : taint.timeAdded();
             if (from.isBefore(pod.meta().created())) {
                 from = pod.meta().created();
             }
             Toleration toleration = first(pod.tolerations(), taint);
-            if (toleration != null && toleration.seconds() < 0) {
+            if (toleration != null && toleration.seconds() == Toleration.FOREVER) {
                 continue;
             }
             Instant deadline = toleration == null ? Instant.EPOCH : from.plusSeconds(toleration.seconds());

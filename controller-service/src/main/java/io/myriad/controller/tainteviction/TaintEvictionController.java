@@ -21,8 +21,8 @@ import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.Taint;
 import io.myriad.controller.pods.Disruption;
+import io.myriad.model.taint.Taint;
 
 /** Watches NoExecute taints, and deletes pods that do not tolerate them or whose toleration has expired. */
 public final class TaintEvictionController implements LoopController {
@@ -70,7 +70,7 @@ public final class TaintEvictionController implements LoopController {
     }
 
     private static List<Taint> noExecute(List<Taint> taints) {
-        return taints.stream().filter(taint -> taint.effect().equals(Taint.NO_EXECUTE)).toList();
+        return taints.stream().filter(taint -> taint.effect() == Taint.Effect.NO_EXECUTE).toList();
     }
 
     private final class NodeHandler implements InformerHandler<Node> {

@@ -36,12 +36,12 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedVolume;
 import io.myriad.controller.model.ClaimUse;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
 
 /**
  * Maintains a VolumeAttachment for each CSI volume and each node whose pods use it. The driver attaches the volume, and
@@ -63,8 +63,8 @@ public final class AttachDetachController implements LoopController {
     private final ControllerContext context;
     private final Informer<Pod> pods;
     private final Informer<Node> nodes;
-    private final Informer<VolumeClaim> claims;
-    private final Informer<Volume> volumes;
+    private final Informer<CachedClaim> claims;
+    private final Informer<CachedVolume> volumes;
     private final VolumeAttachments attachments;
     private final Informer<Boolean> drivers;
     private final Informer<NodeVolumes> nodeVolumes;
@@ -97,8 +97,8 @@ public final class AttachDetachController implements LoopController {
         pods.addHandler(new PodHandler());
         claims.addHandler(new InformerHandler<>() {
             @Override
-            public void updated(ObjectKey key, VolumeClaim before, VolumeClaim now) {
-                if (!before.phase().equals(now.phase())) {
+            public void updated(ObjectKey key, CachedClaim before, CachedClaim now) {
+                if (!before.fields().phase().equals(now.fields().phase())) {
                     wakeUsers(key);
                 }
             }
@@ -139,7 +139,7 @@ public final class AttachDetachController implements LoopController {
         /** Enqueues an attachment's node, and any other nodes that may be waiting for its volume. */
         private void wake(Attachment attachment) {
             loop.enqueue(ObjectKey.of(attachment.node()));
-            Volume volume = volumes.get("", attachment.volume());
+            CachedVolume volume = volumes.get("", attachment.volume());
             ObjectKey claim = volume == null ? null : volume.claim();
             if (claim != null) {
                 wakeUsers(claim);
@@ -253,10 +253,10 @@ public final class AttachDetachController implements LoopController {
             }
             for (ClaimUse use : pod.claims()) {
                 ObjectKey claimKey = new ObjectKey(pod.meta().namespace(), use.claim());
-                VolumeClaim claim = claims.get(claimKey);
-                AttachedVolume volume = claim == null || !claim.phase().equals("Bound")
+                CachedClaim claim = claims.get(claimKey);
+                AttachedVolume volume = claim == null || !claim.fields().phase().equals("Bound")
                         ? null
-                        : AttachedVolume.of(volumes.get("", claim.volumeName()));
+                        : AttachedVolume.of(volumes.get("", claim.fields().volumeName()));
                 if (volume != null && !Boolean.FALSE.equals(drivers.get("", volume.driver()))) {
                     needed.computeIfAbsent(volume.attachmentTo(node),
                             any -> new NeededVolume(volume, claimKey, new ArrayList<>())).pods().add(pod);

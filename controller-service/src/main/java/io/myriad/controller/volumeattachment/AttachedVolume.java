@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.controller.model.Volume;
+import io.myriad.controller.model.CachedVolume;
 
 /**
  * A CSI volume that a node needs.
@@ -24,12 +24,12 @@ record AttachedVolume(String volume, String driver, String handle, boolean exclu
     private static final Pattern ATTACHMENT = Pattern.compile("csi-[0-9a-f]{64}");
 
     /** Returns null if the volume is not a CSI volume. */
-    static @Nullable AttachedVolume of(@Nullable Volume volume) {
+    static @Nullable AttachedVolume of(@Nullable CachedVolume volume) {
         if (volume == null) {
             return null;
         }
         JsonNode csi = volume.object().tree().path("spec").path("csi");
-        Set<String> modes = volume.offer().accessModes();
+        Set<String> modes = volume.fields().accessModes();
         boolean shared = modes.isEmpty() || modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");
         return csi.isMissingNode()
                 ? null

@@ -9,8 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.volume.VolumeOffer;
-import io.myriad.api.volume.VolumeWish;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
@@ -21,12 +19,14 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedStorageClass;
+import io.myriad.controller.model.CachedVolume;
 import io.myriad.controller.model.ClaimUse;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.StorageClass;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
+import io.myriad.model.storage.ClaimSpec;
+import io.myriad.model.storage.PersistentVolume;
 
 /** Binds each claim to a matching volume, or requests dynamic provisioning. */
 final class ClaimBinder implements LoopController {
@@ -38,9 +38,9 @@ final class ClaimBinder implements LoopController {
             "kubernetes.io/portworx-volume", "pxd.portworx.com", "kubernetes.io/vsphere-volume",
             "csi.vsphere.vmware.com");
 
-    private final Informer<VolumeClaim> claims;
-    private final Informer<Volume> volumes;
-    private final Informer<StorageClass> classes;
+    private final Informer<CachedClaim> claims;
+    private final Informer<CachedVolume> volumes;
+    private final Informer<CachedStorageClass> classes;
     private final Informer<Pod> pods;
     private final EventRecorder recorder;
     private final VolumeWrites<ObjectKey> writes;
@@ -71,14 +71,14 @@ final class ClaimBinder implements LoopController {
     }
 
     /** Enqueues the claim that a changed volume references. */
-    private final class VolumeHandler implements InformerHandler<Volume> {
+    private final class VolumeHandler implements InformerHandler<CachedVolume> {
         @Override
-        public void added(ObjectKey key, Volume now, boolean initial) {
+        public void added(ObjectKey key, CachedVolume now, boolean initial) {
             wake(now);
         }
 
         @Override
-        public void updated(ObjectKey key, Volume before, Volume now) {
+        public void updated(ObjectKey key, CachedVolume before, CachedVolume now) {
             if (now.claim() != null) {
                 taken.remove(key.name());
             }
@@ -86,12 +86,12 @@ final class ClaimBinder implements LoopController {
         }
 
         @Override
-        public void deleted(ObjectKey key, Volume last) {
+        public void deleted(ObjectKey key, CachedVolume last) {
             taken.remove(key.name());
             wake(last);
         }
 
-        private void wake(Volume volume) {
+        private void wake(CachedVolume volume) {
             ObjectKey claim = volume.claim();
             if (claim != null) {
                 loop.enqueue(claim);
@@ -105,7 +105,7 @@ final class ClaimBinder implements LoopController {
     }
 
     private long reconcile(ObjectKey key) {
-        VolumeClaim claim = claims.get(key);
+        CachedClaim claim = claims.get(key);
         if (claim == null) {
             writes.forget(key);
             return Reconciler.DONE;
@@ -117,7 +117,7 @@ final class ClaimBinder implements LoopController {
         ApiErrors.ignoreNotFound(() -> {
             if (Binding.has(tree, Binding.BIND_COMPLETED)) {
                 keepBound(claim, tree);
-            } else if (claim.volumeName().isEmpty()) {
+            } else if (claim.fields().volumeName().isEmpty()) {
                 findVolume(claim, tree);
             } else {
                 bindToWanted(claim, tree);
@@ -128,10 +128,12 @@ final class ClaimBinder implements LoopController {
 
     // ---- claims without a volume name
 
-    private void findVolume(VolumeClaim claim, ObjectNode tree) {
-        StorageClass storageClass = claim.className() == null ? null : classes.get("", claim.className());
-        boolean delayed = storageClass != null && storageClass.delayed();
-        Volume volume = choose(claim, tree, delayed);
+    private void findVolume(CachedClaim claim, ObjectNode tree) {
+        CachedStorageClass storageClass = claim.fields().storageClassName() == null
+                ? null
+                : classes.get("", claim.fields().storageClassName());
+        boolean delayed = storageClass != null && storageClass.fields().waitsForFirstConsumer();
+        CachedVolume volume = choose(claim, tree, delayed);
         if (volume != null) {
             try {
                 bind(claim, tree, volume);
@@ -141,7 +143,7 @@ final class ClaimBinder implements LoopController {
             }
             return;
         }
-        StorageClass standard = claim.className() == null ? defaultClass() : null;
+        CachedStorageClass standard = claim.fields().storageClassName() == null ? defaultClass() : null;
         if (standard != null) {
             tree.withObject("spec").put("storageClassName", standard.name());
             writes.claim(claim.meta().key(), tree);
@@ -149,7 +151,7 @@ final class ClaimBinder implements LoopController {
         }
         if (delayed && !Binding.has(tree, Binding.SELECTED_NODE)) {
             explainDelay(claim);
-        } else if (claim.className() != null && !claim.className().isEmpty()) {
+        } else if (claim.fields().storageClassName() != null && !claim.fields().storageClassName().isEmpty()) {
             provision(claim, tree, storageClass);
             return;
         } else {
@@ -159,36 +161,36 @@ final class ClaimBinder implements LoopController {
         pending(claim, tree);
     }
 
-    private @Nullable Volume choose(VolumeClaim claim, ObjectNode tree, boolean delayed) {
-        VolumeWish wish = VolumeWish.of(tree);
-        Volume reserved = best(wish,
+    private @Nullable CachedVolume choose(CachedClaim claim, ObjectNode tree, boolean delayed) {
+        ClaimSpec spec = ClaimSpec.of(tree);
+        CachedVolume reserved = best(spec,
                 volumes.byIndex(ClusterInformers.VOLUMES_BY_CLAIM, claim.meta().key().toString()));
         if (reserved != null || delayed) {
             return reserved;
         }
-        List<Volume> free = volumes.byIndex(ClusterInformers.FREE_VOLUMES_BY_CLASS, wish.className());
+        List<CachedVolume> free = volumes.byIndex(ClusterInformers.FREE_VOLUMES_BY_CLASS, spec.className());
         while (true) {
-            Volume best = best(wish, free.stream().filter(volume -> !taken.contains(volume.name())).toList());
+            CachedVolume best = best(spec, free.stream().filter(volume -> !taken.contains(volume.name())).toList());
             if (best == null || taken.add(best.name())) {
                 return best;
             }
         }
     }
 
-    private static @Nullable Volume best(VolumeWish wish, List<Volume> volumes) {
-        return volumes.stream().filter(volume -> wish.accepts(volume.offer()))
-                .min(Comparator.comparing(Volume::offer, VolumeOffer.BEST_FIRST)).orElse(null);
+    private static @Nullable CachedVolume best(ClaimSpec spec, List<CachedVolume> volumes) {
+        return volumes.stream().filter(volume -> spec.accepts(volume.fields()))
+                .min(Comparator.comparing(CachedVolume::fields, PersistentVolume.BEST_FIRST)).orElse(null);
     }
 
     /** Returns the newest default StorageClass, or null. */
-    private @Nullable StorageClass defaultClass() {
-        return classes.values().stream().filter(StorageClass::isDefault)
-                .min(Comparator.comparing((StorageClass one) -> one.object().meta().created()).reversed()
-                        .thenComparing(StorageClass::name))
+    private @Nullable CachedStorageClass defaultClass() {
+        return classes.values().stream().filter(one -> one.fields().isDefault())
+                .min(Comparator.comparing((CachedStorageClass one) -> one.object().meta().created()).reversed()
+                        .thenComparing(CachedStorageClass::name))
                 .orElse(null);
     }
 
-    private void explainDelay(VolumeClaim claim) {
+    private void explainDelay(CachedClaim claim) {
         List<String> waiting = pods.byIndex(ClusterInformers.PODS_BY_CLAIM, claim.meta().key().toString()).stream()
                 .filter(pod -> pod.nodeName().isEmpty() && !pod.finished()).map(pod -> pod.meta().name()).toList();
         recorder.record(waiting.isEmpty()
@@ -199,12 +201,14 @@ final class ClaimBinder implements LoopController {
     }
 
     /** Annotates a claim for the external provisioner of its class. */
-    private void provision(VolumeClaim claim, ObjectNode tree, @Nullable StorageClass storageClass) {
+    private void provision(CachedClaim claim, ObjectNode tree, @Nullable CachedStorageClass storageClass) {
         if (storageClass == null) {
-            failProvisioning(claim, "storageclass.storage.k8s.io \"" + claim.className() + "\" not found");
+            failProvisioning(claim,
+                    "storageclass.storage.k8s.io \"" + claim.fields().storageClassName() + "\" not found");
             return;
         }
-        String provisioner = MIGRATED.getOrDefault(storageClass.provisioner(), storageClass.provisioner());
+        String provisioner = MIGRATED.getOrDefault(storageClass.fields().provisioner(),
+                storageClass.fields().provisioner());
         if (provisioner.startsWith("kubernetes.io/")) {
             failProvisioning(claim, "no volume plugin matched name: " + provisioner);
             return;
@@ -220,42 +224,44 @@ final class ClaimBinder implements LoopController {
                         + "that the provisioner is running and correctly registered."));
     }
 
-    private void failProvisioning(VolumeClaim claim, String why) {
+    private void failProvisioning(CachedClaim claim, String why) {
         recorder.record(Event.warning(claim.object().reference(), "ProvisioningFailed", why));
     }
 
     // ---- claims with a volume name
 
-    private void bindToWanted(VolumeClaim claim, ObjectNode tree) {
-        Volume volume = volumes.get("", claim.volumeName());
+    private void bindToWanted(CachedClaim claim, ObjectNode tree) {
+        CachedVolume volume = volumes.get("", claim.fields().volumeName());
         if (volume == null) {
             pending(claim, tree);
         } else if (volume.claim() == null) {
-            String refusal = VolumeWish.of(tree).refusal(volume.offer());
+            String refusal = ClaimSpec.of(tree).refusal(volume.fields());
             if (refusal.isEmpty()) {
                 bind(claim, tree, volume);
                 return;
             }
             recorder.record(Event.warning(claim.object().reference(), "VolumeMismatch",
-                    "Cannot bind to requested volume \"" + claim.volumeName() + "\": " + refusal));
+                    "Cannot bind to requested volume \"" + claim.fields().volumeName() + "\": " + refusal));
             pending(claim, tree);
-        } else if (VolumeWish.of(tree).owns(volume.offer())) {
+        } else if (ClaimSpec.of(tree).owns(volume.fields())) {
             bind(claim, tree, volume);
         } else {
             recorder.record(Event.warning(claim.object().reference(), "FailedBinding",
-                    "volume \"" + claim.volumeName() + "\" already bound to a different claim."));
+                    "volume \"" + claim.fields().volumeName() + "\" already bound to a different claim."));
             pending(claim, tree);
         }
     }
 
-    private void keepBound(VolumeClaim claim, ObjectNode tree) {
-        Volume volume = claim.volumeName().isEmpty() ? null : volumes.get("", claim.volumeName());
-        if (claim.volumeName().isEmpty()) {
+    private void keepBound(CachedClaim claim, ObjectNode tree) {
+        CachedVolume volume = claim.fields().volumeName().isEmpty()
+                ? null
+                : volumes.get("", claim.fields().volumeName());
+        if (claim.fields().volumeName().isEmpty()) {
             lose(claim, tree, "ClaimLost",
                     "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!");
         } else if (volume == null) {
             lose(claim, tree, "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
-        } else if (volume.claim() == null || volume.offer().claimUid().equals(claim.meta().uid())) {
+        } else if (volume.claim() == null || volume.fields().claimUid().equals(claim.meta().uid())) {
             bind(claim, tree, volume);
         } else {
             lose(claim, tree, "ClaimMisbound",
@@ -263,8 +269,8 @@ final class ClaimBinder implements LoopController {
         }
     }
 
-    private void lose(VolumeClaim claim, ObjectNode tree, String reason, String message) {
-        if (!claim.phase().equals("Lost")) {
+    private void lose(CachedClaim claim, ObjectNode tree, String reason, String message) {
+        if (!claim.fields().phase().equals("Lost")) {
             Binding.setPhase(tree, "Lost");
             writes.claimStatus(claim.meta().key(), tree);
             recorder.record(Event.warning(claim.object().reference(), reason, message));
@@ -273,7 +279,7 @@ final class ClaimBinder implements LoopController {
 
     // ---- writing
 
-    private void pending(VolumeClaim claim, ObjectNode tree) {
+    private void pending(CachedClaim claim, ObjectNode tree) {
         if (Binding.setPhase(tree, "Pending")) {
             writes.claimStatus(claim.meta().key(), tree);
         }
@@ -283,7 +289,7 @@ final class ClaimBinder implements LoopController {
      * Binds a claim and a volume, skipping steps that are already done. The volume is updated first, which decides
      * between competing claims.
      */
-    private void bind(VolumeClaim claim, ObjectNode tree, Volume chosen) {
+    private void bind(CachedClaim claim, ObjectNode tree, CachedVolume chosen) {
         ObjectKey key = claim.meta().key();
         ObjectNode volume = chosen.object().tree();
         if (Binding.claimVolume(volume, tree)) {

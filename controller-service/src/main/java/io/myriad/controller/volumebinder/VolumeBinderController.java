@@ -11,10 +11,10 @@ import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedStorageClass;
+import io.myriad.controller.model.CachedVolume;
 import io.myriad.controller.model.ClusterInformers;
-import io.myriad.controller.model.StorageClass;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
 
 /**
  * Binds claims and volumes: {@link ClaimBinder} syncs claims, and {@link VolumeReclaimer} syncs volumes. Unbound claims
@@ -25,7 +25,7 @@ public final class VolumeBinderController implements Controller {
     private static final long GATHER_MILLIS = 200;
 
     private final ControllerContext context;
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedClaim> claims;
     private final ClaimBinder binder;
     private final VolumeReclaimer reclaimer;
     private final ControlLoop<String> classLoop;
@@ -39,28 +39,28 @@ public final class VolumeBinderController implements Controller {
         this.classLoop = new ControlLoop<>(context, 1, List::of, this::wakeWaiting);
         context.informers().volumes().addHandler(new InformerHandler<>() {
             @Override
-            public void added(ObjectKey key, Volume now, boolean initial) {
-                if (now.offer().isFree()) {
-                    classLoop.enqueueAfter(now.offer().className(), GATHER_MILLIS);
+            public void added(ObjectKey key, CachedVolume now, boolean initial) {
+                if (now.fields().isFree()) {
+                    classLoop.enqueueAfter(now.fields().className(), GATHER_MILLIS);
                 }
             }
 
             @Override
-            public void updated(ObjectKey key, Volume before, Volume now) {
+            public void updated(ObjectKey key, CachedVolume before, CachedVolume now) {
                 added(key, now, false);
             }
         });
         context.informers().storageClasses().addHandler(InformerHandler.ofKey(key -> {
             classLoop.enqueue(key.name());
-            StorageClass now = context.informers().storageClasses().get(key);
-            if (now != null && now.isDefault()) {
+            CachedStorageClass now = context.informers().storageClasses().get(key);
+            if (now != null && now.fields().isDefault()) {
                 classLoop.enqueue("");
             }
         }));
     }
 
     private long wakeWaiting(String className) {
-        for (VolumeClaim claim : claims.byIndex(ClusterInformers.UNBOUND_CLAIMS_BY_CLASS, className)) {
+        for (CachedClaim claim : claims.byIndex(ClusterInformers.UNBOUND_CLAIMS_BY_CLASS, className)) {
             binder.loop().enqueue(claim.meta().key());
         }
         return Reconciler.DONE;

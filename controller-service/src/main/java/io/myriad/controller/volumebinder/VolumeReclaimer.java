@@ -15,16 +15,16 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedVolume;
 
 /** Maintains the phase of volumes, and applies their reclaim policy once their claims are gone. */
 final class VolumeReclaimer implements LoopController {
     private static final int WORKERS = 8;
 
     private final ControllerContext context;
-    private final Informer<Volume> volumes;
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedVolume> volumes;
+    private final Informer<CachedClaim> claims;
     private final EventRecorder recorder;
     private final VolumeWrites<ObjectKey> writes;
     private final ControlLoop<ObjectKey> loop;
@@ -39,17 +39,17 @@ final class VolumeReclaimer implements LoopController {
         volumes.addHandler(ControlLoop.enqueueing(loop));
         claims.addHandler(new InformerHandler<>() {
             @Override
-            public void updated(ObjectKey key, VolumeClaim before, VolumeClaim now) {
-                if (!before.volumeName().equals(now.volumeName())) {
+            public void updated(ObjectKey key, CachedClaim before, CachedClaim now) {
+                if (!before.fields().volumeName().equals(now.fields().volumeName())) {
                     deleted(key, before);
                     deleted(key, now);
                 }
             }
 
             @Override
-            public void deleted(ObjectKey key, VolumeClaim last) {
-                if (!last.volumeName().isEmpty()) {
-                    loop.enqueue(ObjectKey.of(last.volumeName()));
+            public void deleted(ObjectKey key, CachedClaim last) {
+                if (!last.fields().volumeName().isEmpty()) {
+                    loop.enqueue(ObjectKey.of(last.fields().volumeName()));
                 }
             }
         });
@@ -61,7 +61,7 @@ final class VolumeReclaimer implements LoopController {
     }
 
     private long reconcile(ObjectKey key) {
-        Volume volume = volumes.get(key);
+        CachedVolume volume = volumes.get(key);
         if (volume == null) {
             writes.forget(key);
             return Reconciler.DONE;
@@ -73,8 +73,8 @@ final class VolumeReclaimer implements LoopController {
         return Reconciler.DONE;
     }
 
-    private void settle(ObjectKey key, Volume volume, ObjectNode tree) {
-        if (volume.claim() == null || volume.offer().claimUid().isEmpty()) {
+    private void settle(ObjectKey key, CachedVolume volume, ObjectNode tree) {
+        if (volume.claim() == null || volume.fields().claimUid().isEmpty()) {
             writes.phase(key, tree, "Available", "");
             return;
         }
@@ -97,11 +97,11 @@ final class VolumeReclaimer implements LoopController {
      * Returns the {@code volumeName} of the claim that this volume references: empty if it is not bound yet, null if
      * the claim is gone.
      */
-    private @Nullable String claimedVolume(Volume volume) {
+    private @Nullable String claimedVolume(CachedVolume volume) {
         ObjectKey key = volume.claim();
-        VolumeClaim known = key == null ? null : claims.get(key);
-        if (key == null || known != null && known.meta().uid().equals(volume.offer().claimUid())) {
-            return known == null ? null : known.volumeName();
+        CachedClaim known = key == null ? null : claims.get(key);
+        if (key == null || known != null && known.meta().uid().equals(volume.fields().claimUid())) {
+            return known == null ? null : known.fields().volumeName();
         }
         if (isReleased(volume)) {
             return null;
@@ -109,17 +109,17 @@ final class VolumeReclaimer implements LoopController {
         // The cache may lack the claim, and wrongly releasing the volume could lose data, so ask the API server.
         ObjectNode claim = context.client()
                 .find(ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(key.namespace()).named(key.name()));
-        return claim != null && claim.path("metadata").path("uid").asString("").equals(volume.offer().claimUid())
+        return claim != null && claim.path("metadata").path("uid").asString("").equals(volume.fields().claimUid())
                 ? claim.path("spec").path("volumeName").asString("")
                 : null;
     }
 
-    private static boolean isReleased(Volume volume) {
-        return volume.phase().equals("Released") || volume.phase().equals("Failed");
+    private static boolean isReleased(CachedVolume volume) {
+        return volume.fields().phase().equals("Released") || volume.fields().phase().equals("Failed");
     }
 
-    private void warnOfMode(Volume volume, ObjectNode tree) {
-        VolumeClaim claim = volume.claim() == null ? null : claims.get(volume.claim());
+    private void warnOfMode(CachedVolume volume, ObjectNode tree) {
+        CachedClaim claim = volume.claim() == null ? null : claims.get(volume.claim());
         if (claim == null || claim.object().tree().path("spec").path("volumeMode").asString("Filesystem")
                 .equals(tree.path("spec").path("volumeMode").asString("Filesystem"))) {
             return;
@@ -135,7 +135,7 @@ final class VolumeReclaimer implements LoopController {
         return volume.path("spec").path("persistentVolumeReclaimPolicy").asString("");
     }
 
-    private void reclaim(ObjectKey key, Volume volume, ObjectNode tree) {
+    private void reclaim(ObjectKey key, CachedVolume volume, ObjectNode tree) {
         ObjectNode released = isReleased(volume) ? tree : writes.phase(key, tree, "Released", "");
         switch (policy(tree)) {
             case "Retain" -> {}
@@ -155,7 +155,7 @@ final class VolumeReclaimer implements LoopController {
         }
     }
 
-    private void fail(ObjectKey key, Volume volume, ObjectNode tree, String reason, String message) {
+    private void fail(ObjectKey key, CachedVolume volume, ObjectNode tree, String reason, String message) {
         if (!tree.path("status").path("phase").asString("").equals("Failed")) {
             writes.phase(key, tree, "Failed", message);
             recorder.record(Event.warning(volume.object().reference(), reason, message));

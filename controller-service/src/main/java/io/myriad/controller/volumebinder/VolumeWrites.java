@@ -10,8 +10,8 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControllerContext;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
+import io.myriad.controller.model.CachedClaim;
+import io.myriad.controller.model.CachedVolume;
 
 /**
  * Updates volumes and claims with the resource version that a decision was based on, and records each write, so that no
@@ -21,8 +21,8 @@ import io.myriad.controller.model.VolumeClaim;
  */
 final class VolumeWrites<K> {
     private final ApiClient client;
-    private final Informer<Volume> volumes;
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedVolume> volumes;
+    private final Informer<CachedClaim> claims;
     private final ConsistencyStore<K> writes = new ConsistencyStore<>();
 
     VolumeWrites(ControllerContext context) {

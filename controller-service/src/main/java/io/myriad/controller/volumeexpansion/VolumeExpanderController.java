@@ -11,13 +11,13 @@ import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
-import io.myriad.controller.model.VolumeClaim;
+import io.myriad.controller.model.CachedClaim;
 
 /**
  * Records an event for claims that request more than their capacity. The expansion itself is left to external drivers.
  */
 public final class VolumeExpanderController implements LoopController {
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedClaim> claims;
     private final EventRecorder recorder;
     private final ControlLoop<ObjectKey> loop;
 
@@ -27,8 +27,9 @@ public final class VolumeExpanderController implements LoopController {
         this.loop = new ControlLoop<>(context, 1, this::growing, this::reconcile);
         claims.addHandler(new InformerHandler<>() {
             @Override
-            public void updated(ObjectKey key, VolumeClaim before, VolumeClaim now) {
-                if (now.grows() && now.requested().compareTo(before.requested()) > 0) {
+            public void updated(ObjectKey key, CachedClaim before, CachedClaim now) {
+                if (now.fields().needsExpansion()
+                        && now.fields().requested().compareTo(before.fields().requested()) > 0) {
                     loop.enqueue(key);
                 }
             }
@@ -41,12 +42,13 @@ public final class VolumeExpanderController implements LoopController {
     }
 
     private List<ObjectKey> growing() {
-        return claims.values().stream().filter(VolumeClaim::grows).map(claim -> claim.meta().key()).toList();
+        return claims.values().stream().filter(claim -> claim.fields().needsExpansion())
+                .map(claim -> claim.meta().key()).toList();
     }
 
     private long reconcile(ObjectKey key) {
-        VolumeClaim claim = claims.get(key);
-        if (claim != null && claim.grows()) {
+        CachedClaim claim = claims.get(key);
+        if (claim != null && claim.fields().needsExpansion()) {
             recorder.record(Event.normal(claim.object().reference(), "ExternalExpanding",
                     "waiting for an external controller to expand this PVC"));
         }

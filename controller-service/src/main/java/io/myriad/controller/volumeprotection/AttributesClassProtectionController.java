@@ -10,10 +10,10 @@ import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.CachedObject;
+import io.myriad.controller.model.CachedVolume;
 import io.myriad.controller.model.ClusterInformers;
-import io.myriad.controller.model.Volume;
-import io.myriad.controller.model.VolumeClaim;
 
 /** Protects VolumeAttributesClasses from deletion while a claim or volume references them. */
 public final class AttributesClassProtectionController implements LoopController {
@@ -21,8 +21,8 @@ public final class AttributesClassProtectionController implements LoopController
 
     private final Protection protection;
     private final Informer<CachedObject> classes;
-    private final Informer<VolumeClaim> claims;
-    private final Informer<Volume> volumes;
+    private final Informer<CachedClaim> claims;
+    private final Informer<CachedVolume> volumes;
     private final ControlLoop<ObjectKey> loop;
 
     public AttributesClassProtectionController(ControllerContext context) {
@@ -35,29 +35,29 @@ public final class AttributesClassProtectionController implements LoopController
         classes.addHandler(ControlLoop.enqueueing(loop));
         claims.addHandler(new InformerHandler<>() {
             @Override
-            public void updated(ObjectKey key, VolumeClaim before, VolumeClaim now) {
-                if (!before.attributesClasses().equals(now.attributesClasses())) {
-                    wake(before.attributesClasses());
+            public void updated(ObjectKey key, CachedClaim before, CachedClaim now) {
+                if (!before.fields().attributesClasses().equals(now.fields().attributesClasses())) {
+                    wake(before.fields().attributesClasses());
                 }
             }
 
             @Override
-            public void deleted(ObjectKey key, VolumeClaim last) {
-                wake(last.attributesClasses());
+            public void deleted(ObjectKey key, CachedClaim last) {
+                wake(last.fields().attributesClasses());
             }
         });
         volumes.addHandler(new InformerHandler<>() {
             @Override
-            public void updated(ObjectKey key, Volume before, Volume now) {
-                if (!before.offer().attributesClass().equals(now.offer().attributesClass())) {
+            public void updated(ObjectKey key, CachedVolume before, CachedVolume now) {
+                if (!before.fields().attributesClass().equals(now.fields().attributesClass())) {
                     deleted(key, before);
                 }
             }
 
             @Override
-            public void deleted(ObjectKey key, Volume last) {
-                if (!last.offer().attributesClass().isEmpty()) {
-                    loop.enqueue(ObjectKey.of(last.offer().attributesClass()));
+            public void deleted(ObjectKey key, CachedVolume last) {
+                if (!last.fields().attributesClass().isEmpty()) {
+                    loop.enqueue(ObjectKey.of(last.fields().attributesClass()));
                 }
             }
         });

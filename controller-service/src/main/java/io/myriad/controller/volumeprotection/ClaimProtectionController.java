@@ -20,11 +20,11 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.ClaimUse;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.model.VolumeClaim;
 
 /**
  * Protects PersistentVolumeClaims from deletion while pods use them, and maintains the Unused condition of bound
@@ -37,7 +37,7 @@ public final class ClaimProtectionController implements LoopController {
 
     private final ControllerContext context;
     private final Protection protection;
-    private final Informer<VolumeClaim> claims;
+    private final Informer<CachedClaim> claims;
     private final Informer<Pod> pods;
     private final ControlLoop<ObjectKey> loop;
 
@@ -88,12 +88,12 @@ public final class ClaimProtectionController implements LoopController {
     }
 
     private long reconcile(ObjectKey key) {
-        VolumeClaim claim = claims.get(key);
+        CachedClaim claim = claims.get(key);
         if (claim == null) {
             return Reconciler.DONE;
         }
         List<Pod> users = pods.byIndex(ClusterInformers.PODS_BY_CLAIM, key.toString());
-        if (!claim.meta().terminating() && claim.phase().equals("Bound")) {
+        if (!claim.meta().terminating() && claim.fields().phase().equals("Bound")) {
             boolean used = users.stream().anyMatch(pod -> ClaimUsage.uses(pod, claim));
             ApiErrors.ignoreNotFound(() -> say(key, claim, used));
         }
@@ -106,7 +106,7 @@ public final class ClaimProtectionController implements LoopController {
      * Whether a pod may still block the deletion. No kubelet starts a pod with a terminating claim, so the pod cache
      * suffices if it is at least as new as the deletion; otherwise the pods are listed from the API server.
      */
-    private boolean isKeptByUnseenPod(VolumeClaim claim) {
+    private boolean isKeptByUnseenPod(CachedClaim claim) {
         if (pods.hasSeen(Long.parseLong(claim.meta().resourceVersion()))) {
             return pods.byIndex(ClusterInformers.PODS_BY_CLAIM, claim.meta().key().toString()).stream()
                     .anyMatch(pod -> ClaimUsage.keeps(pod, claim));
@@ -125,7 +125,7 @@ public final class ClaimProtectionController implements LoopController {
         return false;
     }
 
-    private void say(ObjectKey key, VolumeClaim claim, boolean used) {
+    private void say(ObjectKey key, CachedClaim claim, boolean used) {
         ObjectNode tree = claim.object().tree();
         @Nullable
         ObjectNode known = Conditions.find(tree.path("status"), UNUSED);

@@ -7,14 +7,14 @@ import io.myriad.control.queue.Reconciler;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
-import io.myriad.controller.model.Volume;
+import io.myriad.controller.model.CachedVolume;
 
 /** Protects PersistentVolumes from deletion while they are bound. */
 public final class VolumeProtectionController implements LoopController {
     private static final int WORKERS = 4;
 
     private final Protection protection;
-    private final Informer<Volume> volumes;
+    private final Informer<CachedVolume> volumes;
     private final ControlLoop<ObjectKey> loop;
 
     public VolumeProtectionController(ControllerContext context) {
@@ -30,9 +30,9 @@ public final class VolumeProtectionController implements LoopController {
     }
 
     private long reconcile(ObjectKey key) {
-        Volume volume = volumes.get(key);
+        CachedVolume volume = volumes.get(key);
         if (volume != null) {
-            protection.settle(volume.object(), () -> volume.phase().equals("Bound"));
+            protection.settle(volume.object(), () -> volume.fields().phase().equals("Bound"));
         }
         return Reconciler.DONE;
     }

@@ -9,13 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.controller.model.Samples;
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class AllocatedClaimTest {
     private static final Instant ADDED = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Taint TAINT = new Taint("k", "v", Taint.NO_EXECUTE, ADDED);
+    private static final Taint TAINT = new Taint("k", "v", Taint.Effect.NO_EXECUTE, ADDED);
 
     private static AllocatedClaim claim(String tolerations) {
         return AllocatedClaim.of(Samples.json("{'status':{'reservedFor':[{'resource':'pods','name':'p','uid':'u'}],"
@@ -59,13 +59,15 @@ class AllocatedClaimTest {
 
     @Test
     void aRuleTellsWhatItDoes() {
-        assertThat(RuleReport.of("NoExecute", 1, 1, 0, 0, 0)).isEqualTo(
+        assertThat(RuleReport.of(Taint.Effect.of("NoExecute"), 1, 1, 0, 0, 0)).isEqualTo(
                 new RuleReport(true, "PodsPendingEviction", "1 pod needs to be evicted in 1 namespace."));
-        assertThat(RuleReport.of("NoExecute", 0, 0, 2, 0, 0)).isEqualTo(
+        assertThat(RuleReport.of(Taint.Effect.of("NoExecute"), 0, 0, 2, 0, 0)).isEqualTo(
                 new RuleReport(false, "Completed", "2 pods evicted since starting the controller."));
-        assertThat(RuleReport.of("NoExecute", 0, 0, 0, 0, 0)).isEqualTo(new RuleReport(false, "NotStarted", ""));
-        assertThat(RuleReport.of("None", 3, 2, 0, 1, 2).message()).startsWith("1 published device selected. "
-                + "2 allocated devices selected. 3 pods would be evicted in 2 different namespaces if the effect was NoExecute.");
-        assertThat(RuleReport.of("NoSchedule", 0, 0, 0, 0, 0).reason()).isEqualTo("OtherEffect");
+        assertThat(RuleReport.of(Taint.Effect.of("NoExecute"), 0, 0, 0, 0, 0))
+                .isEqualTo(new RuleReport(false, "NotStarted", ""));
+        assertThat(RuleReport.of(Taint.Effect.of("None"), 3, 2, 0, 1, 2).message())
+                .startsWith("1 published device selected. "
+                        + "2 allocated devices selected. 3 pods would be evicted in 2 different namespaces if the effect was NoExecute.");
+        assertThat(RuleReport.of(Taint.Effect.of("NoSchedule"), 0, 0, 0, 0, 0).reason()).isEqualTo("OtherEffect");
     }
 }

@@ -38,11 +38,11 @@ public final class Samples {
         return SERVICES.extract(ApiObject.of(tree));
     }
 
-    public static VolumeClaim claim(ObjectNode tree) {
+    public static CachedClaim claim(ObjectNode tree) {
         return VOLUMES.claim(ApiObject.of(tree));
     }
 
-    public static Volume volume(ObjectNode tree) {
+    public static CachedVolume volume(ObjectNode tree) {
         return VOLUMES.volume(ApiObject.of(tree));
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.controller.model.Samples;
-import io.myriad.controller.model.Taint;
+import io.myriad.model.taint.Taint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ class NodeTaintsTest {
 
     private static String keys(NodeSample node, boolean noExecute) {
         return String.join(" ", NodeTaints.wanted(node.build(), noExecute, NOW).stream()
-                .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect()).toList());
+                .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect().text()).toList());
     }
 
     @ParameterizedTest(name = "{0}={1} -> {2}")
@@ -68,7 +68,7 @@ class NodeTaintsTest {
         NodeSample node = new NodeSample("n").ready("Unknown").taint(NodeTaints.NOT_READY, "NoSchedule", 3)
                 .taint(NodeTaints.NOT_READY, "NoExecute", 7);
         assertThat(NodeTaints.wanted(node.build(), true, NOW)).containsExactly(
-                new Taint(NodeTaints.UNREACHABLE, "", "NoSchedule", NOW),
-                new Taint(NodeTaints.UNREACHABLE, "", "NoExecute", Samples.START.plusSeconds(7)));
+                new Taint(NodeTaints.UNREACHABLE, "", Taint.Effect.NO_SCHEDULE, NOW),
+                new Taint(NodeTaints.UNREACHABLE, "", Taint.Effect.NO_EXECUTE, Samples.START.plusSeconds(7)));
     }
 }

@@ -3,14 +3,14 @@ package io.myriad.controller.simulatedstorage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.Samples;
-import io.myriad.controller.model.VolumeClaim;
 
 import static io.myriad.controller.model.Samples.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class DataSourceTest {
-    private static VolumeClaim claim(boolean terminating, String phase, String mode, String size) {
+    private static CachedClaim claim(boolean terminating, String phase, String mode, String size) {
         return Samples.claim(json("{'metadata': {'name': 'c'"
                 + (terminating ? ", 'deletionTimestamp': '2026-01-01T00:00:00Z'" : "") + "}, 'spec': {'volumeMode': '"
                 + mode + "', 'resources': {'requests': {'storage': '" + size + "'}}}, 'status': {'phase': '" + phase

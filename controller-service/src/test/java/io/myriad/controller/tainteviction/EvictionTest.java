@@ -4,13 +4,10 @@ import java.time.Instant;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.controller.model.PodSample;
 import io.myriad.controller.model.Samples;
-import io.myriad.controller.model.Taint;
-import io.myriad.controller.model.Toleration;
+import io.myriad.model.taint.Taint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +17,7 @@ class EvictionTest {
     }
 
     private static Taint taint(String key, long added) {
-        return new Taint(key, "", Taint.NO_EXECUTE, at(added));
+        return new Taint(key, "", Taint.Effect.NO_EXECUTE, at(added));
     }
 
     private static Instant deadline(PodSample pod, Taint... taints) {
@@ -30,7 +27,7 @@ class EvictionTest {
     @Test
     void withoutATaintThatExecutesAPodStays() {
         assertThat(deadline(new PodSample("p"))).isNull();
-        assertThat(deadline(new PodSample("p"), new Taint("a", "", Taint.NO_SCHEDULE, at(1)))).isNull();
+        assertThat(deadline(new PodSample("p"), new Taint("a", "", Taint.Effect.NO_SCHEDULE, at(1)))).isNull();
     }
 
     @Test
@@ -67,17 +64,7 @@ class EvictionTest {
 
     @Test
     void aTaintThatDoesNotSaySinceWhenCountsFromWhenItWasNoticed() {
-        assertThat(deadline(new PodSample("p").tolerates("a", 300), new Taint("a", "", Taint.NO_EXECUTE, null)))
+        assertThat(deadline(new PodSample("p").tolerates("a", 300), new Taint("a", "", Taint.Effect.NO_EXECUTE, null)))
                 .isEqualTo(at(5300));
-    }
-
-    @ParameterizedTest(name = "key {0} exists {1} value {2} effect {3} -> {4}")
-    @CsvSource({"k, false, v, NoExecute, true", "k, false, w, NoExecute, false", "k, true, '', NoExecute, true",
-            "k, true, '', '', true", "k, true, '', NoSchedule, false", "'', true, '', '', true",
-            "j, true, '', '', false",
-            "k, false, v, '', true"})
-    void tolerates(String key, boolean exists, String value, String effect, boolean expected) {
-        assertThat(new Toleration(key, exists, value, effect, -1)
-                .tolerates(new Taint("k", "v", Taint.NO_EXECUTE, null))).isEqualTo(expected);
     }
 }

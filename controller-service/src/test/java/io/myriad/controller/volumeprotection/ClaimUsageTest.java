@@ -4,10 +4,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.PodSample;
 import io.myriad.controller.model.Samples;
-import io.myriad.controller.model.VolumeClaim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +37,7 @@ class ClaimUsageTest {
             one.putObject("persistentVolumeClaim").put("claimName", volume.equals("claim") ? "p-data" : "q");
         }
         Pod pod = Samples.pod(tree);
-        VolumeClaim claim = Samples.claim(Samples.json(
+        CachedClaim claim = Samples.claim(Samples.json(
                 "{'apiVersion':'v1','kind':'PersistentVolumeClaim','metadata':{'namespace':'default','name':'p-data',"
                         + "'ownerReferences':[{'controller':true,'kind':'Pod','name':'p','uid':'"
                         + (volume.equals("foreign") ? "other" : "uid-p") + "'}]}}"));

@@ -2,7 +2,7 @@ package io.myriad.scheduler.core;
 
 import java.util.Arrays;
 
-import io.myriad.scheduler.model.Toleration;
+import io.myriad.model.taint.Toleration;
 
 /**
  * The candidate nodes of a pod equivalence class, with the filter and score results that stay valid while a node is
@@ -79,7 +79,7 @@ final class Candidates {
             own[index] = NodeScorer.own(pods, node, cluster);
             discouraged[index] = node.node.taints().isEmpty()
                     ? 0
-                    : Toleration.discouraged(pods.template.tolerations(), node.node.taints());
+                    : Toleration.countIntolerablePreferNoSchedule(pods.template.tolerations(), node.node.taints());
             preference[index] = pods.preferredNodes.isEmpty()
                     ? 0
                     : NodeScorer.preference(pods, node.node);

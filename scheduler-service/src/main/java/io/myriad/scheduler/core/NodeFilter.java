@@ -5,10 +5,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.device.DeviceNeeds;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Resources;
-import io.myriad.scheduler.model.Toleration;
 
 /**
  * The filter plugins, in three groups that follow the default profile's order: those that depend on the node alone, on
@@ -51,7 +51,7 @@ final class NodeFilter {
         if (node == null || node.unschedulable() && !pods.toleratesUnschedulable) {
             return Rejection.UNSCHEDULABLE;
         }
-        if (!Toleration.admitted(pods.tolerations, node.taints())) {
+        if (!Toleration.allowsScheduling(pods.tolerations, node.taints())) {
             return Rejection.TAINT;
         }
         if (!pods.profile.nodes().isNone() && !pods.profile.nodes().matches(node.name(), node.labels())) {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.Node;
-import io.myriad.scheduler.model.Toleration;
 
 /**
  * The eligible nodes of a topology spread constraint, as a bit set: nodes with all the pod's topology keys that,
@@ -52,7 +52,7 @@ final class NodeGate {
             }
         }
         return rules.requirement().matches(node.name(), node.labels())
-                && (rules.tolerations() == null || Toleration.admitted(rules.tolerations(), node.taints()));
+                && (rules.tolerations() == null || Toleration.allowsScheduling(rules.tolerations(), node.taints()));
     }
 
     /** Adjusts the reference count, and returns whether the instance is still in use. */

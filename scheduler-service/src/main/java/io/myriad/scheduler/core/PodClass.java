@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.DiskUse;
 import io.myriad.scheduler.model.HostPort;
@@ -20,8 +22,6 @@ import io.myriad.scheduler.model.PodAffinities;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.PreferredNodeTerm;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
-import io.myriad.scheduler.model.Toleration;
 import io.myriad.scheduler.model.WeightedAffinityTerm;
 
 /**

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.NodeRequirement;
-import io.myriad.api.volume.VolumeWish;
+import io.myriad.model.storage.ClaimSpec;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.VolumeHandle;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeHandle;
 
 /**
  * The node requirements of a pod's volumes.
@@ -25,7 +25,8 @@ import io.myriad.scheduler.model.VolumeHandle;
  * @param exclusive its ReadWriteOncePod claims, as {@code namespace/name}
  * @param attached its CSI volumes that count toward a node's attach limits
  */
-public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unbound> unbound, List<String> exclusive,
+public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound, List<Unbound> unbound,
+        List<String> exclusive,
         Set<VolumeHandle> attached) {
     /** The requirements of a pod without claims. */
     static final VolumeNeeds NONE = new VolumeNeeds("", List.of(), List.of(), List.of(), Set.of());
@@ -39,11 +40,11 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
      * @param capacities the CSIStorageCapacity objects of its class; null if capacity is not tracked
      * @param madeFor the selected node for which provisioning has already started, or empty
      */
-    record Unbound(VolumeWish wish, List<Volume> free, boolean provisions, NodeRequirement topologies,
+    record Unbound(ClaimSpec spec, List<PersistentVolume> free, boolean provisions, NodeRequirement topologies,
             @Nullable List<StorageCapacity> capacities, String madeFor) {
-        private @Nullable Volume firstOn(Node node, Set<String> taken) {
-            for (Volume volume : free) {
-                if (!taken.contains(volume.offer().name()) && volume.nodes().matches(node.name(), node.labels())) {
+        private @Nullable PersistentVolume firstOn(Node node, Set<String> taken) {
+            for (PersistentVolume volume : free) {
+                if (!taken.contains(volume.name()) && volume.nodeAffinity().matches(node.name(), node.labels())) {
                     return volume;
                 }
             }
@@ -60,7 +61,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
 
         private @Nullable StorageCapacity capacity(Node node) {
             for (StorageCapacity capacity : capacities == null ? List.<StorageCapacity>of() : capacities) {
-                if (capacity.largestVolumeBytes() >= wish.size().value() && capacity.nodes().matches(node.labels())) {
+                if (capacity.largestVolumeBytes() >= spec.size().value() && capacity.nodes().matches(node.labels())) {
                     return capacity;
                 }
             }
@@ -74,7 +75,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
      * @param given the static bindings: the existing volume for each claim
      * @param made the names of the claims to provision dynamically
      */
-    public record Supply(Map<VolumeWish, Volume> given, List<String> made) {}
+    public record Supply(Map<ClaimSpec, PersistentVolume> given, List<String> made) {}
 
     static VolumeNeeds refused(String why) {
         return new VolumeNeeds(why, List.of(), List.of(), List.of(), Set.of());
@@ -84,7 +85,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     boolean isAnywhere() {
         return exclusive.isEmpty() && attached.isEmpty()
                 && bound.stream().allMatch(
-                        volume -> volume != null && volume.nodes().isNone() && volume.zones().isEmpty())
+                        volume -> volume != null && volume.nodeAffinity().isNone() && volume.zones().isEmpty())
                 && unbound.stream().allMatch(claim -> claim.provisions && claim.topologies.isNone()
                         && claim.capacities == null && claim.free.isEmpty() && claim.madeFor.isEmpty());
     }
@@ -92,8 +93,8 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     /** Returns the VolumeBinding rejections for a node: at most one for bound claims and one for unbound claims. */
     List<Rejection> rejectBinding(Node node) {
         List<Rejection> rejections = new ArrayList<>(0);
-        for (Volume volume : bound) {
-            if (volume == null || !volume.nodes().matches(node.name(), node.labels())) {
+        for (PersistentVolume volume : bound) {
+            if (volume == null || !volume.nodeAffinity().matches(node.name(), node.labels())) {
                 rejections.add(volume == null ? Rejection.VOLUME_LOST : Rejection.VOLUME_AFFINITY);
                 break;
             }
@@ -109,11 +110,11 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     VolumeNeeds without(Profile profile) {
         boolean binds = profile.filters(Plugin.VOLUME_BINDING);
         boolean zones = profile.filters(Plugin.VOLUME_ZONE);
-        List<@Nullable Volume> seen = new ArrayList<>();
-        for (Volume volume : bound) {
+        List<@Nullable PersistentVolume> seen = new ArrayList<>();
+        for (PersistentVolume volume : bound) {
             if (volume != null) {
-                seen.add(new Volume(volume.offer(), binds ? volume.nodes() : NodeRequirement.NONE,
-                        zones ? volume.zones() : List.of(), volume.handle(), volume.resourceVersion()));
+                seen.add(volume.withTopology(binds ? volume.nodeAffinity() : NodeRequirement.NONE,
+                        zones ? volume.zones() : List.of()));
             } else if (binds) {
                 seen.add(null);
             }
@@ -124,7 +125,7 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
     }
 
     private @Nullable Rejection rejectUnbound(Node node) {
-        Map<VolumeWish, Volume> given = new HashMap<>();
+        Map<ClaimSpec, PersistentVolume> given = new HashMap<>();
         List<Unbound> made = new ArrayList<>();
         if (!divide(node, given, made)) {
             return Rejection.VOLUME_UNAVAILABLE;
@@ -144,18 +145,18 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
      * Divides the unbound claims into static bindings and dynamic provisions. Returns false if a claim has another
      * selected node.
      */
-    private boolean divide(Node node, Map<VolumeWish, Volume> given, List<Unbound> made) {
+    private boolean divide(Node node, Map<ClaimSpec, PersistentVolume> given, List<Unbound> made) {
         Set<String> taken = new HashSet<>();
         for (Unbound claim : unbound) {
             if (!claim.madeFor.isEmpty() && !claim.madeFor.equals(node.name())) {
                 return false;
             }
-            Volume volume = claim.madeFor.isEmpty() ? claim.firstOn(node, taken) : null;
+            PersistentVolume volume = claim.madeFor.isEmpty() ? claim.firstOn(node, taken) : null;
             if (volume == null) {
                 made.add(claim);
             } else {
-                taken.add(volume.offer().name());
-                given.put(claim.wish, volume);
+                taken.add(volume.name());
+                given.put(claim.spec, volume);
             }
         }
         return true;
@@ -163,8 +164,8 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
 
     /** Whether the zone labels of a bound volume conflict with the node's. */
     boolean isOutOfZone(Node node) {
-        for (Volume volume : bound) {
-            if (volume != null && !volume.zones().stream().allMatch(zone -> zone.admits(node))) {
+        for (PersistentVolume volume : bound) {
+            if (volume != null && !volume.zones().stream().allMatch(zone -> zone.matches(node.labels()))) {
                 return true;
             }
         }
@@ -176,10 +177,10 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         if (rejectUnbound(node) != null) {
             return null;
         }
-        Map<VolumeWish, Volume> given = new HashMap<>();
+        Map<ClaimSpec, PersistentVolume> given = new HashMap<>();
         List<Unbound> made = new ArrayList<>();
         divide(node, given, made);
-        return new Supply(given, made.stream().map(claim -> claim.wish.name()).toList());
+        return new Supply(given, made.stream().map(claim -> claim.spec.name()).toList());
     }
 
     /**
@@ -190,20 +191,20 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
         if (unbound.isEmpty()) {
             return 0;
         }
-        Map<VolumeWish, Volume> given = new HashMap<>();
+        Map<ClaimSpec, PersistentVolume> given = new HashMap<>();
         List<Unbound> made = new ArrayList<>();
         divide(node, given, made);
         Map<String, long[]> use = new HashMap<>(); // requested and available bytes by storage class
-        given.forEach((wish, volume) -> {
-            long[] sums = use.computeIfAbsent(volume.offer().className(), any -> new long[2]);
-            sums[0] += wish.size().value();
-            sums[1] += volume.offer().capacity().value();
+        given.forEach((spec, volume) -> {
+            long[] sums = use.computeIfAbsent(volume.className(), any -> new long[2]);
+            sums[0] += spec.size().value();
+            sums[1] += volume.capacity().value();
         });
         for (Unbound claim : given.isEmpty() ? made : List.<Unbound>of()) {
             StorageCapacity capacity = claim.capacity(node);
             if (capacity != null) {
                 long[] sums = use.computeIfAbsent(capacity.className(), any -> new long[2]);
-                sums[0] += claim.wish.size().value();
+                sums[0] += claim.spec.size().value();
                 sums[1] = capacity.bytes();
             }
         }
@@ -216,6 +217,6 @@ public record VolumeNeeds(String refusal, List<@Nullable Volume> bound, List<Unb
 
     /** Returns the names of the unbound claims. */
     public List<String> missing() {
-        return unbound.stream().map(claim -> claim.wish.name()).toList();
+        return unbound.stream().map(claim -> claim.spec.name()).toList();
     }
 }

@@ -10,27 +10,27 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.api.volume.VolumeWish;
+import io.myriad.model.storage.ClaimSpec;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
+import io.myriad.model.storage.VolumeHandle;
 import io.myriad.scheduler.model.Attachment;
 import io.myriad.scheduler.model.ClaimUse;
 import io.myriad.scheduler.model.CsiDriver;
 import io.myriad.scheduler.model.CsiNode;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
-import io.myriad.scheduler.model.VolumeHandle;
 
 /** The cluster's claims, volumes, StorageClasses and CSI objects, as the volume plugins use them. */
 public final class VolumeState {
     private static final Set<Plugin> PLUGINS = Set.of(Plugin.VOLUME_RESTRICTIONS, Plugin.NODE_VOLUME_LIMITS,
             Plugin.VOLUME_BINDING, Plugin.VOLUME_ZONE);
 
-    private final Map<String, VolumeClaim> claims = new HashMap<>();
-    private final Map<String, Volume> volumes = new HashMap<>();
+    private final Map<String, PersistentVolumeClaim> claims = new HashMap<>();
+    private final Map<String, PersistentVolume> volumes = new HashMap<>();
     /** The unbound volumes, including pre-bound ones, by storage class and name. */
-    private final Map<String, Map<String, Volume>> free = new HashMap<>();
+    private final Map<String, Map<String, PersistentVolume>> free = new HashMap<>();
     /** The assumed bindings that have not been observed yet: maps a volume name to the pod's UID. */
     private final Map<String, String> given = new HashMap<>();
     private final Map<String, StorageClass> classes = new HashMap<>();
@@ -43,23 +43,23 @@ public final class VolumeState {
     private final Map<String, Integer> users = new HashMap<>();
 
     /** Adds or updates a claim, or removes it if null. */
-    public void setClaim(String namespace, String name, @Nullable VolumeClaim claim) {
+    public void setClaim(String namespace, String name, @Nullable PersistentVolumeClaim claim) {
         set(claims, namespace + "/" + name, claim);
     }
 
     /** Adds or updates a volume, or removes it if null. */
-    public void setVolume(String name, @Nullable Volume volume) {
-        Volume before = volumes.get(name);
+    public void setVolume(String name, @Nullable PersistentVolume volume) {
+        PersistentVolume before = volumes.get(name);
         if (before != null) {
-            free.computeIfPresent(before.offer().className(), (key, some) -> {
+            free.computeIfPresent(before.className(), (key, some) -> {
                 some.remove(name);
                 return some.isEmpty() ? null : some;
             });
         }
         given.remove(name);
         set(volumes, name, volume);
-        if (volume != null && volume.offer().claimUid().isEmpty()) {
-            free.computeIfAbsent(volume.offer().className(), any -> new HashMap<>()).put(name, volume);
+        if (volume != null && volume.claimUid().isEmpty()) {
+            free.computeIfAbsent(volume.className(), any -> new HashMap<>()).put(name, volume);
         }
     }
 
@@ -145,49 +145,50 @@ public final class VolumeState {
                 return VolumeNeeds.refused(refusal);
             }
         }
-        List<@Nullable Volume> bound = new ArrayList<>();
+        List<@Nullable PersistentVolume> bound = new ArrayList<>();
         List<VolumeNeeds.Unbound> unbound = new ArrayList<>();
         List<String> exclusive = new ArrayList<>(0);
         for (ClaimUse use : uses) {
             String key = pod.namespace() + "/" + use.name();
-            VolumeClaim claim = claims.get(key);
+            PersistentVolumeClaim claim = claims.get(key);
             if (claim == null) {
                 continue;
             }
-            if (claim.exclusive() && !use.ephemeral()) {
+            if (claim.readWriteOncePod() && !use.ephemeral()) {
                 exclusive.add(key);
             }
-            if (claim.wish() == null) {
-                bound.add(volumes.get(claim.volume()));
+            if (claim.pendingSpec() == null) {
+                bound.add(volumes.get(claim.volumeName()));
                 continue;
             }
             StorageClass storageClass = classes.get(claim.className());
-            if (storageClass == null || !storageClass.delayed() || !claim.volume().isEmpty()) {
+            if (storageClass == null || !storageClass.waitsForFirstConsumer() || !claim.volumeName().isEmpty()) {
                 return VolumeNeeds.refused("pod has unbound immediate PersistentVolumeClaims");
             }
-            unbound.add(unbound(claim, claim.wish(), storageClass));
+            unbound.add(unbound(claim, claim.pendingSpec(), storageClass));
         }
-        unbound.sort(Comparator.comparing(one -> one.wish().size()));
+        unbound.sort(Comparator.comparing(one -> one.spec().size()));
         return new VolumeNeeds("", bound, unbound, exclusive, attachable(pod));
     }
 
-    private VolumeNeeds.Unbound unbound(VolumeClaim claim, VolumeWish wish, StorageClass storageClass) {
+    private VolumeNeeds.Unbound unbound(PersistentVolumeClaim claim, ClaimSpec spec, StorageClass storageClass) {
         CsiDriver driver = drivers.get(storageClass.provisioner());
         List<StorageCapacity> room = driver == null || !driver.tracksCapacity()
                 ? null
                 : capacities.values().stream().filter(capacity -> capacity.className().equals(claim.className()))
                         .toList();
-        return new VolumeNeeds.Unbound(wish, free(wish), storageClass.provisions(), storageClass.topologies(), room,
+        return new VolumeNeeds.Unbound(spec, free(spec), storageClass.provisions(), storageClass.allowedTopologies(),
+                room,
                 claim.selectedNode());
     }
 
     /** Returns the available volumes that match a claim: pre-bound ones first, then by ascending capacity. */
-    private List<Volume> free(VolumeWish wish) {
-        return free.getOrDefault(wish.className(), Map.of()).values().stream()
-                .filter(volume -> !given.containsKey(volume.offer().name()) && wish.accepts(volume.offer()))
-                .sorted(Comparator.comparing((Volume volume) -> !wish.owns(volume.offer()))
-                        .thenComparing(volume -> volume.offer().capacity())
-                        .thenComparing(volume -> volume.offer().name()))
+    private List<PersistentVolume> free(ClaimSpec spec) {
+        return free.getOrDefault(spec.className(), Map.of()).values().stream()
+                .filter(volume -> !given.containsKey(volume.name()) && spec.accepts(volume))
+                .sorted(Comparator.comparing((PersistentVolume volume) -> !spec.owns(volume))
+                        .thenComparing(volume -> volume.capacity())
+                        .thenComparing(volume -> volume.name()))
                 .toList();
     }
 
@@ -213,8 +214,8 @@ public final class VolumeState {
         Set<VolumeHandle> handles = new HashSet<>();
         for (ClaimUse use : pod.template().claims()) {
             String key = pod.namespace() + "/" + use.name();
-            VolumeClaim claim = claims.get(key);
-            Volume volume = claim == null ? null : volumes.get(claim.volume());
+            PersistentVolumeClaim claim = claims.get(key);
+            PersistentVolume volume = claim == null ? null : volumes.get(claim.volumeName());
             StorageClass storageClass = claim == null ? null : classes.get(claim.className());
             if (volume != null) {
                 if (volume.handle() != null) {
@@ -255,7 +256,7 @@ public final class VolumeState {
         Set<VolumeHandle> wanted = new HashSet<>(needs.attached());
         wanted.removeAll(there);
         for (Attachment attachment : attachedTo.getOrDefault(node.name, Map.of()).values()) {
-            Volume volume = volumes.get(attachment.volume());
+            PersistentVolume volume = volumes.get(attachment.volume());
             if (volume != null && volume.handle() != null) {
                 there.add(new VolumeHandle(attachment.driver(), volume.handle().handle()));
             }
@@ -296,20 +297,20 @@ public final class VolumeState {
 
     // ---- PreFilter rejections
 
-    private static String refusal(Pod pod, ClaimUse use, @Nullable VolumeClaim claim) {
+    private static String refusal(Pod pod, ClaimUse use, @Nullable PersistentVolumeClaim claim) {
         String quoted = "persistentvolumeclaim \"" + use.name() + "\"";
         if (claim == null) {
             return use.ephemeral()
                     ? "waiting for ephemeral volume controller to create the " + quoted
                     : quoted + " not found";
         }
-        if (claim.lost()) {
-            return quoted + " bound to non-existent persistentvolume \"" + claim.volume() + "\"";
+        if (claim.isLost()) {
+            return quoted + " bound to non-existent persistentvolume \"" + claim.volumeName() + "\"";
         }
         if (claim.terminating()) {
             return quoted + " is being deleted";
         }
-        return use.ephemeral() && !claim.owner().equals(pod.uid())
+        return use.ephemeral() && !claim.controllerUid().equals(pod.uid())
                 ? "PVC " + pod.namespace() + "/" + use.name() + " was not created for pod " + pod.key()
                         + " (pod is not owner)"
                 : "";

@@ -7,8 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Quantity;
 import io.myriad.cel.SelectableDevice;
+import io.myriad.model.taint.Taint;
 
 /** A device in a ResourceSlice. Immutable, except for its CEL representation, which is created lazily. */
 final class Device {
@@ -24,7 +26,7 @@ final class Device {
     final boolean shared;
     final Map<String, Capacity> capacity;
     final List<Consumption> consumes;
-    final List<DeviceTaint> taints;
+    final List<Taint> taints;
     /** The conditions that its driver must set before pods are bound. */
     final List<String> bindingConditions;
     final List<String> bindingFailureConditions;
@@ -44,7 +46,7 @@ final class Device {
                 .map(use -> new Consumption(use.path("counterSet").asString(""),
                         Quantities.read(use.path("counters"), true)))
                 .toList();
-        this.taints = given.path("taints").valueStream().map(DeviceTaint::of).toList();
+        this.taints = given.path("taints").valueStream().map(ObjectView::of).map(Taint::of).toList();
         this.bindingConditions = strings(given.path("bindingConditions"));
         this.bindingFailureConditions = strings(given.path("bindingFailureConditions"));
     }

@@ -7,8 +7,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.ResourceVersions;
+import io.myriad.model.taint.Toleration;
 
 /**
  * The cached fields of a ResourceClaim.
@@ -65,13 +67,13 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
      * @param capacity the capacity requested from each device
      */
     record Alternative(String name, String className, boolean all, long count, boolean adminAccess,
-            List<String> selectors, List<DeviceTaint.Toleration> tolerations, JsonNode given,
+            List<String> selectors, List<Toleration> tolerations, JsonNode given,
             Map<String, Quantity> capacity) {
         static Alternative of(String name, JsonNode request) {
             return new Alternative(name, request.path("deviceClassName").asString(""),
                     request.path("allocationMode").asString("").equals("All"), request.path("count").asLong(0),
                     request.path("adminAccess").asBoolean(false), DeviceClaim.selectors(request.path("selectors")),
-                    DeviceTaint.Toleration.all(request.path("tolerations")), request.path("tolerations"),
+                    Toleration.allOf(ObjectView.of(request.path("tolerations"))), request.path("tolerations"),
                     Quantities.read(request.path("capacity").path("requests"), false));
         }
     }

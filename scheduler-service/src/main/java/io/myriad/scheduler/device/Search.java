@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Uuids;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.Node;
 
 /**
@@ -289,9 +290,10 @@ final class Search {
     }
 
     private boolean isTainted(DeviceClaim.Alternative asked, Device device) {
-        return device.taints.stream().anyMatch(taint -> taint.prevents(asked.tolerations()))
+        return !Toleration.allowsScheduling(asked.tolerations(), device.taints)
                 || allocator.taintRules.stream()
-                        .anyMatch(rule -> rule.selects(device.id) && rule.taint().prevents(asked.tolerations()));
+                        .anyMatch(rule -> rule.selects(device.id) && rule.taint().preventsScheduling()
+                                && !Toleration.tolerated(asked.tolerations(), rule.taint()));
     }
 
     /**

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceClass;
 import io.myriad.scheduler.device.DeviceSlice;
@@ -18,9 +21,6 @@ import io.myriad.scheduler.model.DisruptionBudget;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
 import io.myriad.scheduler.model.Workload;
 
 /** What the loop is told, in the order it happened. */
@@ -48,11 +48,12 @@ public sealed interface Input {
     record BudgetSeen(String namespace, String name, @Nullable DisruptionBudget now) implements Input {}
 
     /** A claim is as {@code now}, or gone. */
-    record ClaimSeen(String namespace, String name, @Nullable VolumeClaim before,
-            @Nullable VolumeClaim now) implements Input {}
+    record ClaimSeen(String namespace, String name, @Nullable PersistentVolumeClaim before,
+            @Nullable PersistentVolumeClaim now) implements Input {}
 
     /** A volume is as {@code now}, or gone. */
-    record VolumeSeen(String name, @Nullable Volume before, @Nullable Volume now) implements Input {}
+    record VolumeSeen(String name, @Nullable PersistentVolume before,
+            @Nullable PersistentVolume now) implements Input {}
 
     /** A StorageClass is as {@code now}, or gone. */
     record StorageClassSeen(String name, @Nullable StorageClass before,

@@ -174,9 +174,9 @@ public final class SchedulingLoop {
             case Input.ClaimSeen seen -> claimSeen(seen, nowMillis);
             case Input.VolumeSeen seen -> {
                 cluster.volumes().setVolume(seen.name(), seen.now());
-                if (seen.now() != null && seen.now().offer().isFree()
-                        && (seen.before() == null || !seen.before().offer().isFree())) {
-                    queue.happened(new ClusterEvent.VolumeFreed(seen.now().offer().className()), nowMillis);
+                if (seen.now() != null && seen.now().isFree()
+                        && (seen.before() == null || !seen.before().isFree())) {
+                    queue.happened(new ClusterEvent.VolumeFreed(seen.now().className()), nowMillis);
                 }
             }
             case Input.StorageClassSeen seen -> {
@@ -293,7 +293,7 @@ public final class SchedulingLoop {
         queue.happened(new ClusterEvent.ClaimChanged(seen.namespace(), seen.name(), seen.before() == null), nowMillis);
         for (Pod pod : awaited.of(seen.namespace(), seen.name())) {
             VolumeNeeds volumes = cluster.volumes().needs(pod);
-            boolean takenBack = seen.now() != null && seen.before() != null && !seen.now().bound()
+            boolean takenBack = seen.now() != null && seen.before() != null && !seen.now().isBindingComplete()
                     && !seen.before().selectedNode().isEmpty() && seen.now().selectedNode().isEmpty();
             if (!volumes.refusal().isEmpty() || takenBack) {
                 bound(new Input.Bound(pod, Input.Bound.Outcome.FAILED, "binding volumes: " + (takenBack
@@ -454,7 +454,7 @@ public final class SchedulingLoop {
         } else {
             awaited.begin(assumed, volumes.missing(),
                     nowMillis, algorithmOf(assumed).profile().volumes().waitMillis());
-            supply.given().values().forEach(volume -> cluster.volumes().give(volume.offer().name(), assumed));
+            supply.given().values().forEach(volume -> cluster.volumes().give(volume.name(), assumed));
             writer.supply(assumed, supply);
         }
     }

@@ -5,13 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.selector.NodeTerm;
 import io.myriad.api.selector.Requirement;
 
@@ -23,32 +21,6 @@ public final class AffinityReader {
     private AffinityReader() {}
 
     // ---- nodes
-
-    /** Reads the required node affinity of a PersistentVolume. */
-    public static NodeRequirement volume(JsonNode volume) {
-        JsonNode required = volume.path("spec").path("nodeAffinity").path("required");
-        return required.isMissingNode()
-                ? NodeRequirement.NONE
-                : NodeRequirement.of(LabelSelector.everything(), required);
-    }
-
-    /** Converts a StorageClass's {@code allowedTopologies} to a node requirement. */
-    static NodeRequirement topologies(JsonNode allowed) {
-        if (allowed.isEmpty()) {
-            return NodeRequirement.NONE;
-        }
-        List<NodeTerm> terms = new ArrayList<>();
-        for (JsonNode topology : allowed) {
-            List<Requirement> labels = new ArrayList<>();
-            for (JsonNode expression : topology.path("matchLabelExpressions")) {
-                Set<String> values = new TreeSet<>();
-                expression.path("values").forEach(value -> values.add(value.asString("")));
-                labels.add(new Requirement(expression.path("key").asString(""), Requirement.Operator.IN, values));
-            }
-            terms.add(new NodeTerm(LabelSelector.of(labels), List.of(), true));
-        }
-        return new NodeRequirement(LabelSelector.everything(), terms, null);
-    }
 
     /** Reads the preferred terms of a node affinity. */
     public static List<PreferredNodeTerm> preferredNodes(JsonNode affinity) {

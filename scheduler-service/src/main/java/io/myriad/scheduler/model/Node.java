@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.myriad.model.taint.Taint;
+
 /**
  * The fields of a Node that affect scheduling. Equal instances lead to the same decisions.
  *

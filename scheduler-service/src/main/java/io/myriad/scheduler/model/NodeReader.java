@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Quantity;
+import io.myriad.model.taint.Taint;
 
 /** Converts API objects to {@link Node}s. */
 public final class NodeReader {
@@ -28,22 +29,9 @@ public final class NodeReader {
 
     private static List<Taint> taints(JsonNode spec) {
         List<Taint> taints = new ArrayList<>(0);
-        for (JsonNode taint : spec.path("taints")) {
-            Taint.Effect effect = effect(taint.path("effect").asString(""));
-            if (effect != null) {
-                taints.add(new Taint(taint.path("key").asString(""), taint.path("value").asString(""), effect));
-            }
-        }
+        ObjectView.of(spec).at("taints").forEach(taint -> taints.add(Taint.of(taint)));
+        taints.removeIf(taint -> taint.effect() == Taint.Effect.UNKNOWN);
         return taints;
-    }
-
-    static Taint.@Nullable Effect effect(String text) {
-        return switch (text) {
-            case "NoSchedule" -> Taint.Effect.NO_SCHEDULE;
-            case "PreferNoSchedule" -> Taint.Effect.PREFER_NO_SCHEDULE;
-            case "NoExecute" -> Taint.Effect.NO_EXECUTE;
-            default -> null;
-        };
     }
 
     private static Set<String> features(JsonNode status) {

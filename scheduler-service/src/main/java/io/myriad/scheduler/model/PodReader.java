@@ -21,6 +21,7 @@ import io.myriad.api.codec.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.taint.Toleration;
 
 /**
  * Converts API objects to {@link Pod}s. Equal templates are interned for as long as a pod uses them, as are repeated
@@ -108,7 +109,8 @@ public final class PodReader {
         JsonNode spec = pod.path("spec");
         String namespace = shared(metadata.path("namespace").asString(""));
         Map<String, String> labels = strings(metadata.path("labels"));
-        return new PodTemplate(namespace, labels, RequestsReader.read(pod), ports(spec), tolerations(spec),
+        return new PodTemplate(namespace, labels, RequestsReader.read(pod), ports(spec),
+                Toleration.allOf(ObjectView.of(spec.path("tolerations"))),
                 NodeRequirement.of(spec), AffinityReader.preferredNodes(spec.path("affinity").path("nodeAffinity")),
                 AffinityReader.spread(spec.path("topologySpreadConstraints"), labels),
                 AffinityReader.pods(spec, namespace), images(spec), workload(metadata), claims(pod),
@@ -161,19 +163,6 @@ public final class PodReader {
             }
         }
         return ports;
-    }
-
-    private static List<Toleration> tolerations(JsonNode spec) {
-        List<Toleration> tolerations = new ArrayList<>();
-        for (JsonNode toleration : spec.path("tolerations")) {
-            String operator = toleration.path("operator").asString("");
-            tolerations.add(new Toleration(toleration.path("key").asString(""), switch (operator) {
-                case "", "Equal" -> Toleration.Operator.EQUAL;
-                case "Exists" -> Toleration.Operator.EXISTS;
-                default -> Toleration.Operator.UNKNOWN;
-            }, toleration.path("value").asString(""), NodeReader.effect(toleration.path("effect").asString(""))));
-        }
-        return tolerations;
     }
 
     private static List<String> images(JsonNode spec) {

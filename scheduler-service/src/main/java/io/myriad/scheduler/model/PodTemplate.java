@@ -7,6 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.taint.Toleration;
 
 /**
  * All properties of a pod that affect filtering and scoring: its equivalence class. The pods of one controller share an

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.HostPort;
@@ -11,8 +13,6 @@ import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.Resources;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
-import io.myriad.scheduler.model.Toleration;
 
 /**
  * Decides whether an event may make a pod schedulable that a plugin has rejected, like upstream's queueing hints. If in
@@ -83,7 +83,7 @@ final class QueueingHints {
             case NODE_UNSCHEDULABLE -> !node.unschedulable()
                     || Toleration.tolerated(pod.tolerations(), Taint.UNSCHEDULABLE);
             case NODE_DECLARED_FEATURES -> node.features().containsAll(pod.features());
-            case TAINT_TOLERATION -> Toleration.admitted(pod.tolerations(), node.taints());
+            case TAINT_TOLERATION -> Toleration.allowsScheduling(pod.tolerations(), node.taints());
             default -> pod.nodes().matches(node.name(), node.labels());
         };
     }

@@ -11,6 +11,8 @@ import java.util.function.ToLongFunction;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.HostPort;
 import io.myriad.scheduler.model.Node;
@@ -18,8 +20,6 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.Resources;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
-import io.myriad.scheduler.model.Toleration;
 import io.myriad.scheduler.model.WeightedAffinityTerm;
 
 /**
@@ -122,7 +122,7 @@ final class FullSearch {
     private static boolean included(SpreadConstraint constraint, PodTemplate pod, Node node) {
         NodeRequirement requirement = constraint.honorsAffinity() ? pod.nodes() : NodeRequirement.NONE;
         return requirement.matches(node.name(), node.labels())
-                && (!constraint.honorsTaints() || Toleration.admitted(pod.tolerations(), node.taints()));
+                && (!constraint.honorsTaints() || Toleration.allowsScheduling(pod.tolerations(), node.taints()));
     }
 
     private int siblings(PodTemplate pod, SpreadConstraint constraint, Node node) {
@@ -195,7 +195,8 @@ final class FullSearch {
         PodTemplate pod = waiting.template();
         Map<String, Long> totals = new HashMap<>();
         feasible.forEach(name -> totals.put(name, own(pod, node(name))));
-        add(totals, 3, reversed(raw(feasible, node -> Toleration.discouraged(pod.tolerations(), node.taints()))));
+        add(totals, 3, reversed(
+                raw(feasible, node -> Toleration.countIntolerablePreferNoSchedule(pod.tolerations(), node.taints()))));
         add(totals, 2, scaled(raw(feasible, node -> pod.preferredNodes().stream()
                 .filter(term -> term.term().matches(node.name(), node.labels())).mapToLong(term -> term.weight())
                 .sum())));

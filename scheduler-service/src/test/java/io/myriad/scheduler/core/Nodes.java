@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.myriad.model.taint.Taint;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Resources;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
 
 /** Builds nodes for tests: 4 cores, 8 GiB and 110 pods unless said otherwise. */
 public final class Nodes {

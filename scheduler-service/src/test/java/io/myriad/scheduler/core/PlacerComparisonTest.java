@@ -10,13 +10,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
-import io.myriad.scheduler.model.Toleration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -15,12 +15,12 @@ import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeTerm;
 import io.myriad.api.selector.Requirement;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
-import io.myriad.scheduler.model.Toleration;
 import io.myriad.scheduler.model.Workload;
 
 import static io.myriad.scheduler.core.Nodes.node;

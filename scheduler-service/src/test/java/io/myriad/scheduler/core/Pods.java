@@ -12,6 +12,7 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.selector.NodeTerm;
 import io.myriad.api.selector.Requirement;
+import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.ClaimUse;
 import io.myriad.scheduler.model.DeviceUse;
@@ -24,7 +25,6 @@ import io.myriad.scheduler.model.PreferredNodeTerm;
 import io.myriad.scheduler.model.Requests;
 import io.myriad.scheduler.model.Resources;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Toleration;
 import io.myriad.scheduler.model.WeightedAffinityTerm;
 import io.myriad.scheduler.model.Workload;
 

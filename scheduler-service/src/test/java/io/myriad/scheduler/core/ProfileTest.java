@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.model.taint.Taint;
 import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.scheduler.model.Pod;
-import io.myriad.scheduler.model.Taint;
 import io.myriad.scheduler.model.Workload;
 
 import static io.myriad.scheduler.core.Nodes.node;

@@ -22,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
 import io.myriad.scheduler.RealScheduler;
 import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.scheduler.device.AllocationException;
@@ -40,9 +43,6 @@ import io.myriad.scheduler.model.NodeReader;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
 import io.myriad.scheduler.model.Workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -270,9 +270,9 @@ class RealSchedulerTest {
                         LabelSelector.of(selector));
                 case "poddisruptionbudgets" -> budgets.add(DisruptionBudget.read(object));
                 case "persistentvolumeclaims" ->
-                    cluster.volumes().setClaim(namespace, name, VolumeClaim.read(object));
-                case "persistentvolumes" -> cluster.volumes().setVolume(name, Volume.read(object));
-                case "storageclasses" -> cluster.volumes().setClass(name, StorageClass.read(object));
+                    cluster.volumes().setClaim(namespace, name, PersistentVolumeClaim.of(object));
+                case "persistentvolumes" -> cluster.volumes().setVolume(name, PersistentVolume.of(object));
+                case "storageclasses" -> cluster.volumes().setClass(name, StorageClass.of(object));
                 case "csidrivers" -> cluster.volumes().setDriver(name, CsiDriver.read(object));
                 case "csinodes" -> cluster.volumes().setDriversOf(name, CsiNode.read(object));
                 case "csistoragecapacities" ->

@@ -11,14 +11,15 @@ import org.junit.jupiter.api.Test;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.selector.NodeTerm;
+import io.myriad.api.value.Quantity;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
+import io.myriad.model.storage.ZoneLabel;
 import io.myriad.scheduler.model.CsiDriver;
 import io.myriad.scheduler.model.CsiNode;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.StorageCapacity;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
-import io.myriad.scheduler.model.ZoneLabel;
 
 import static io.myriad.scheduler.core.Nodes.node;
 import static io.myriad.scheduler.core.Pods.pods;
@@ -37,10 +38,10 @@ class VolumeStateTest {
         cluster.setNode(node("a").zone("x").build());
         cluster.setNode(node("b").zone("y").build());
         cluster.setNode(node("c").zone("x").build());
-        volumes.setClass("now", new StorageClass(false, "csi.example.com", NodeRequirement.NONE));
-        volumes.setClass("later", new StorageClass(true, "csi.example.com", NodeRequirement.NONE));
-        volumes.setClass("later-in-y", new StorageClass(true, "csi.example.com", IN_ZONE_Y));
-        volumes.setClass("local", new StorageClass(true, "", NodeRequirement.NONE));
+        volumes.setClass("now", new StorageClass(false, "csi.example.com", NodeRequirement.NONE, false));
+        volumes.setClass("later", new StorageClass(true, "csi.example.com", NodeRequirement.NONE, false));
+        volumes.setClass("later-in-y", new StorageClass(true, "csi.example.com", IN_ZONE_Y, false));
+        volumes.setClass("local", new StorageClass(true, "", NodeRequirement.NONE, false));
         volumes.setVolume("everywhere", Volumes.volume("everywhere", "", "1Gi", ""));
         volumes.setVolume("in-y", Volumes.volume("in-y", "", "1Gi", "y"));
     }
@@ -85,7 +86,7 @@ class VolumeStateTest {
         Pod pod = pods().claim("c").waiting("p");
         assertThat(decide(pod)).isEqualTo("b");
         assertThat(volumes.needs(pod).supply(cluster.node("b")).given().values())
-                .extracting(volume -> volume.offer().name()).containsExactly("right");
+                .extracting(volume -> volume.name()).containsExactly("right");
         volumes.give("right", pod);
         volumes.give("large", pod);
         assertThat(decide(pods().claim("c").waiting("q"))).contains("didn't find available persistent volumes");
@@ -107,10 +108,12 @@ class VolumeStateTest {
         claim("c", "", "gone", "");
         assertThat(decide(pods().claim("c").waiting("p"))).isEqualTo("0/3 nodes are available: "
                 + "3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
-        volumes.setClaim("default", "c", new VolumeClaim("", "", "v", false, true, false, "", null));
+        volumes.setClaim("default", "c", new PersistentVolumeClaim("", "", "v", "Bound", true, false, "",
+                Quantity.parse("1"), Quantity.parse("1"), List.of(), null));
         assertThat(decide(pods().claim("c").waiting("p")))
                 .isEqualTo("0/3 nodes are available: persistentvolumeclaim \"c\" is being deleted. not found");
-        volumes.setClaim("default", "c", new VolumeClaim("", "", "v", true, false, false, "", null));
+        volumes.setClaim("default", "c", new PersistentVolumeClaim("", "", "v", "Lost", false, false, "",
+                Quantity.parse("1"), Quantity.parse("1"), List.of(), null));
         assertThat(decide(pods().claim("c").waiting("p"))).isEqualTo("0/3 nodes are available: "
                 + "persistentvolumeclaim \"c\" bound to non-existent persistentvolume \"v\". not found");
     }
@@ -124,7 +127,8 @@ class VolumeStateTest {
 
     @Test
     void goesNowhereWhileAnotherPodHasAClaimForOne() {
-        volumes.setClaim("default", "c", new VolumeClaim("", "", "everywhere", false, false, true, "", null));
+        volumes.setClaim("default", "c", new PersistentVolumeClaim("", "", "everywhere", "Bound", false, true, "",
+                Quantity.parse("1"), Quantity.parse("1"), List.of(), null));
         Pod first = pods().claim("c").on("a", "first");
         cluster.addPod(first);
         assertThat(decide(pods().claim("c").waiting("p"))).isEqualTo("0/3 nodes are available: "
@@ -177,9 +181,9 @@ class VolumeStateTest {
     @Test
     void goesToTheZoneThatItsVolumeNames() {
         claim("c", "", "labelled", "");
-        Volume volume = Volumes.volume("labelled", "", "1Gi", "");
-        volumes.setVolume("labelled", new Volume(volume.offer(), volume.nodes(),
-                List.of(new ZoneLabel("failure-domain.beta.kubernetes.io/zone", Set.of("y", "z"))), null, "1"));
+        PersistentVolume volume = Volumes.volume("labelled", "", "1Gi", "");
+        volumes.setVolume("labelled", volume.withTopology(volume.nodeAffinity(),
+                List.of(new ZoneLabel("failure-domain.beta.kubernetes.io/zone", Set.of("y", "z")))));
         assertThat(decide(pods().claim("c").waiting("p"))).isIn(Set.of("b", "c"));
     }
 }

@@ -3,8 +3,8 @@ package io.myriad.scheduler.core;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.scheduler.model.Volume;
-import io.myriad.scheduler.model.VolumeClaim;
+import io.myriad.model.storage.PersistentVolume;
+import io.myriad.model.storage.PersistentVolumeClaim;
 
 /** Makes volumes and claims for tests, of JSON with single quotes. */
 public final class Volumes {
@@ -15,17 +15,18 @@ public final class Volumes {
     }
 
     /** A claim for one gibibyte; bound when it has a volume. */
-    public static VolumeClaim claim(String name, String className, String volume, String selectedNode) {
-        return VolumeClaim.read(json("{'metadata':{'namespace':'default','name':'" + name + "','uid':'uid-" + name
-                + "','annotations':{" + (volume.isEmpty() ? "" : "'pv.kubernetes.io/bind-completed':'yes',")
-                + "'volume.kubernetes.io/selected-node':'" + selectedNode + "'}},'spec':{'storageClassName':'"
-                + className + "','volumeName':'" + volume
-                + "','accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}"));
+    public static PersistentVolumeClaim claim(String name, String className, String volume, String selectedNode) {
+        return PersistentVolumeClaim
+                .of(json("{'metadata':{'namespace':'default','name':'" + name + "','uid':'uid-" + name
+                        + "','annotations':{" + (volume.isEmpty() ? "" : "'pv.kubernetes.io/bind-completed':'yes',")
+                        + "'volume.kubernetes.io/selected-node':'" + selectedNode + "'}},'spec':{'storageClassName':'"
+                        + className + "','volumeName':'" + volume
+                        + "','accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}"));
     }
 
     /** A free volume that can be reached from a zone, or from everywhere when that is empty. */
-    public static Volume volume(String name, String className, String size, String zone) {
-        return Volume.read(json("{'apiVersion':'v1','kind':'PersistentVolume','metadata':{'name':'" + name
+    public static PersistentVolume volume(String name, String className, String size, String zone) {
+        return PersistentVolume.of(json("{'apiVersion':'v1','kind':'PersistentVolume','metadata':{'name':'" + name
                 + "','resourceVersion':'7'},'spec':{'storageClassName':'" + className + "','capacity':{'storage':'"
                 + size + "'},'accessModes':['ReadWriteOnce']"
                 + (zone.isEmpty()

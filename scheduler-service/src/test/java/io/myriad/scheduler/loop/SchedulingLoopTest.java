@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.model.storage.StorageClass;
 import io.myriad.scheduler.core.Algorithm;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Extenders;
@@ -17,8 +19,6 @@ import io.myriad.scheduler.core.Volumes;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
-import io.myriad.scheduler.model.StorageClass;
-import io.myriad.scheduler.model.VolumeClaim;
 import io.myriad.scheduler.queue.SchedulingQueue;
 
 import static io.myriad.scheduler.core.Nodes.node;
@@ -265,18 +265,18 @@ class SchedulingLoopTest {
         assertThat(writer.bound).hasSize(1);
     }
 
-    private void claimSeen(VolumeClaim before, VolumeClaim claim) {
+    private void claimSeen(PersistentVolumeClaim before, PersistentVolumeClaim claim) {
         loop.submit(new Input.ClaimSeen("default", "data", before, claim));
     }
 
-    private static VolumeClaim claim(String volume, String selectedNode) {
+    private static PersistentVolumeClaim claim(String volume, String selectedNode) {
         return Volumes.claim("data", "disks", volume, selectedNode);
     }
 
     private void podWithAClaimToBeMade() {
         nodeSeen(node("a").build());
         loop.submit(new Input.StorageClassSeen("disks", null,
-                new StorageClass(true, "csi.example.com", NodeRequirement.NONE)));
+                new StorageClass(true, "csi.example.com", NodeRequirement.NONE, false)));
         claimSeen(null, claim("", ""));
         seen(null, pods().claim("data").waiting("p"));
         step(1);

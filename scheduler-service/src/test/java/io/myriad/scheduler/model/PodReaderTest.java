@@ -13,6 +13,8 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.testing.Encodings;
 import io.myriad.api.testing.ReaderComparison;
+import io.myriad.model.taint.Taint;
+import io.myriad.model.taint.Toleration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -8,11 +8,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.model.taint.Taint;
 import io.myriad.scheduler.core.Nodes;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.core.Pods;
 import io.myriad.scheduler.model.SpreadConstraint;
-import io.myriad.scheduler.model.Taint;
 
 import static io.myriad.scheduler.core.Pods.pods;
 import static org.assertj.core.api.Assertions.assertThat;

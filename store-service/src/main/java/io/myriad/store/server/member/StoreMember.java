@@ -347,9 +347,7 @@ public final class StoreMember implements AutoCloseable {
     /**
      * Whether this member is a voter in the Raft configuration. A newly added member becomes one when it has caught up.
      */
-    public boolean isVoter() {
-        return log.group().isVoter(bootstrap.self().id());
-    }
+    public boolean isVoter() { return log.group().isVoter(bootstrap.self().id()); }
 
     /**
      * Compares this member's data with that of the others before it serves clients, if enabled; throws if they differ.

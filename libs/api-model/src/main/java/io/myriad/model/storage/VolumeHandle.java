@@ -1,4 +1,4 @@
-package io.myriad.scheduler.model;
+package io.myriad.model.storage;
 
 /**
  * Identifies a CSI volume.

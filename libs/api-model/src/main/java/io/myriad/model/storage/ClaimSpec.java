@@ -1,4 +1,4 @@
-package io.myriad.api.volume;
+package io.myriad.model.storage;
 
 import java.util.HashSet;
 import java.util.Objects;
@@ -10,27 +10,23 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Quantity;
 
 /**
- * The requirements of a PersistentVolumeClaim on a volume.
+ * A claim's identity and what it requires of a volume.
  *
- * @param namespace the claim's namespace
- * @param name the claim's name
- * @param uid the claim's UID
  * @param className the name of its StorageClass, or empty
- * @param size the requested storage
- * @param accessModes the required access modes
+ * @param size the minimum capacity
  * @param volumeMode {@code Filesystem} or {@code Block}
  * @param attributesClass its VolumeAttributesClass, or empty
- * @param selector the selector for the volume's labels
+ * @param selector selects volumes by their labels
  */
-public record VolumeWish(String namespace, String name, String uid, String className, Quantity size,
+public record ClaimSpec(String namespace, String name, String uid, String className, Quantity size,
         Set<String> accessModes,
         String volumeMode, String attributesClass, LabelSelector selector) {
-    public static VolumeWish of(JsonNode claim) {
+    public static ClaimSpec of(JsonNode claim) {
         JsonNode metadata = claim.path("metadata");
         JsonNode spec = claim.path("spec");
         Set<String> accessModes = new HashSet<>();
         spec.path("accessModes").forEach(mode -> accessModes.add(mode.asString("")));
-        return new VolumeWish(metadata.path("namespace").asString(""), metadata.path("name").asString(""),
+        return new ClaimSpec(metadata.path("namespace").asString(""), metadata.path("name").asString(""),
                 metadata.path("uid").asString(""), Objects.requireNonNullElse(StorageClassName.of(claim), ""),
                 Quantity.parse(spec.path("resources").path("requests").path("storage").asString("0")),
                 Set.copyOf(accessModes), spec.path("volumeMode").asString("Filesystem"),
@@ -39,13 +35,13 @@ public record VolumeWish(String namespace, String name, String uid, String class
     }
 
     /** Whether the volume is bound or pre-bound to this claim. */
-    public boolean owns(VolumeOffer volume) {
+    public boolean owns(PersistentVolume volume) {
         return volume.isClaimed() && name.equals(volume.claimName()) && namespace.equals(volume.claimNamespace())
                 && (volume.claimUid().isEmpty() || volume.claimUid().equals(uid));
     }
 
     /** Whether this claim can bind to the volume: one that is pre-bound to it, or an available one of its class. */
-    public boolean accepts(VolumeOffer volume) {
+    public boolean accepts(PersistentVolume volume) {
         boolean eligible = owns(volume)
                 || volume.isFree() && volume.className().equals(className) && selector.matches(volume.labels());
         return eligible && !volume.terminating() && volume.capacity().compareTo(size) >= 0
@@ -53,8 +49,8 @@ public record VolumeWish(String namespace, String name, String uid, String class
                 && volume.accessModes().containsAll(accessModes);
     }
 
-    /** Returns the reason why the volume named by this claim does not satisfy it; empty if it does. */
-    public String refusal(VolumeOffer volume) {
+    /** Why the volume that the claim names does not satisfy it; empty if it does. */
+    public String refusal(PersistentVolume volume) {
         if (volume.terminating()) {
             return "the volume is marked for deletion \"" + volume.name() + "\"";
         }

@@ -1,12 +1,10 @@
-package io.myriad.scheduler.model;
+package io.myriad.model.storage;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-
-import tools.jackson.databind.JsonNode;
 
 /**
  * A zone or region label of a PersistentVolume.
@@ -24,8 +22,8 @@ public record ZoneLabel(String key, Set<String> values) {
         values = Set.copyOf(values);
     }
 
-    static List<ZoneLabel> of(JsonNode volume) {
-        return PodReader.strings(volume.path("metadata").path("labels")).entrySet().stream()
+    static List<ZoneLabel> of(Map<String, String> labels) {
+        return labels.entrySet().stream()
                 .filter(label -> isZone(label.getKey())).map(label -> new ZoneLabel(label.getKey(),
                         Arrays.stream(label.getValue().split(SEPARATOR)).map(String::strip)
                                 .collect(Collectors.toSet())))
@@ -36,9 +34,9 @@ public record ZoneLabel(String key, Set<String> values) {
         return KEYS.containsKey(key) || KEYS.containsValue(key);
     }
 
-    /** Whether a node is in one of the zones. A node without any zone label matches all. */
-    public boolean admits(Node node) {
-        String zone = node.labels().getOrDefault(key, node.labels().get(KEYS.getOrDefault(key, key)));
-        return zone == null ? node.labels().keySet().stream().noneMatch(ZoneLabel::isZone) : values.contains(zone);
+    /** Whether a node is in one of the zones. A node without zone labels matches all. */
+    public boolean matches(Map<String, String> nodeLabels) {
+        String zone = nodeLabels.getOrDefault(key, nodeLabels.get(KEYS.getOrDefault(key, key)));
+        return zone == null ? nodeLabels.keySet().stream().noneMatch(ZoneLabel::isZone) : values.contains(zone);
     }
 }
