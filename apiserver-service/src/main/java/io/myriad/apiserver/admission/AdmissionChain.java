@@ -15,7 +15,7 @@ public final class AdmissionChain implements AutoCloseable {
     private record Measured(AdmissionPlugin plugin, AdmissionMetrics metrics) {}
 
     private final List<AdmissionPlugin> plugins;
-    private final Map<AdmissionPlugin.Operation, List<Measured>> admitting;
+    private final Map<AdmissionPlugin.Operation, List<Measured>> mutating;
     private final Map<AdmissionPlugin.Operation, List<Measured>> validating;
     private final List<IndexedInformer<?>> informers;
     private final List<Reloaded<?>> files;
@@ -36,9 +36,9 @@ public final class AdmissionChain implements AutoCloseable {
         this.plugins = List.copyOf(plugins);
         List<Measured> all = plugins.stream()
                 .map(plugin -> new Measured(plugin, AdmissionMetrics.ofPlugin(registry, plugin.name()))).toList();
-        this.admitting = byOperation(all.stream().filter(one -> one.plugin instanceof ReinvocablePlugin
-                || takesPart(one.plugin, "admit")).toList());
-        this.validating = byOperation(all.stream().filter(one -> takesPart(one.plugin, "validate")).toList());
+        this.mutating = byOperation(all.stream().filter(one -> one.plugin instanceof ReinvocablePlugin
+                || implementsPhase(one.plugin, "admit")).toList());
+        this.validating = byOperation(all.stream().filter(one -> implementsPhase(one.plugin, "validate")).toList());
         this.informers = List.copyOf(informers);
         this.files = List.copyOf(files);
         this.phases = AdmissionMetrics.ofPhases(registry);
@@ -54,12 +54,12 @@ public final class AdmissionChain implements AutoCloseable {
     }
 
     /** Whether the plugin overrides the method of a phase. Most plugins are either mutating or validating. */
-    private static boolean takesPart(AdmissionPlugin plugin, String phase) {
+    private static boolean implementsPhase(AdmissionPlugin plugin, String phase) {
         try {
             return plugin.getClass().getMethod(phase, AdmissionPlugin.Attributes.class)
                     .getDeclaringClass() != AdmissionPlugin.class;
-        } catch (NoSuchMethodException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -92,7 +92,7 @@ public final class AdmissionChain implements AutoCloseable {
             Reinvocation reinvocation = new Reinvocation();
             change(attributes, reinvocation);
             if (reinvocation.needed()) {
-                reinvocation.again();
+                reinvocation.startSecondPass();
                 change(attributes, reinvocation);
             }
             rejected = false;
@@ -103,11 +103,11 @@ public final class AdmissionChain implements AutoCloseable {
 
     private void change(AdmissionPlugin.Attributes attributes, Reinvocation reinvocation) {
         long start = System.nanoTime();
-        for (Measured one : admitting.getOrDefault(attributes.operation(), List.of())) {
+        for (Measured one : mutating.getOrDefault(attributes.operation(), List.of())) {
             boolean rejected = true;
             try {
                 if (one.plugin instanceof ReinvocablePlugin asking) {
-                    Reinvocation.Turn turn = reinvocation.turn(asking.name(), attributes.object());
+                    Reinvocation.PluginState turn = reinvocation.stateOf(asking.name(), attributes.object());
                     asking.admit(attributes, turn);
                     turn.end(attributes.object());
                 } else {

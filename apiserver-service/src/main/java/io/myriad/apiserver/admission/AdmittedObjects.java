@@ -17,14 +17,14 @@ public interface AdmittedObjects {
     record Version(GroupVersionResource resource, GroupVersionKind kind) {}
 
     /** Returns the equivalent resources, which serve the same objects in other versions, in discovery order. */
-    List<Version> otherVersions(GroupVersionResource resource);
+    List<Version> equivalentVersions(GroupVersionResource resource);
 
     /** The REST mapping of a kind: its resource and scope. */
-    record Place(GroupVersionResource resource, boolean namespaced) {}
+    record RestMapping(GroupVersionResource resource, boolean namespaced) {}
 
     /** Returns the REST mapping of a kind, or null if the kind is not served. */
     @Nullable
-    Place place(GroupVersionKind kind);
+    RestMapping restMapping(GroupVersionKind kind);
 
     /** Converts an object to another version, returning a new tree. */
     ObjectNode converted(ObjectNode object, Version from, Version to);
@@ -33,14 +33,15 @@ public interface AdmittedObjects {
      * Converts an object of a request to the version that a webhook or policy matched. Subresource kinds such as Scale
      * are not converted.
      */
-    default @Nullable ObjectNode shown(@Nullable ObjectNode object, AdmissionPlugin.Attributes write, Version version) {
+    default @Nullable ObjectNode toMatchedVersion(@Nullable ObjectNode object, AdmissionPlugin.Attributes write,
+            Version version) {
         return object == null || !write.ofResource() || version.resource().equals(write.resource())
                 ? object
                 : converted(object, new Version(write.resource(), write.kind()), version);
     }
 
-    /** Converts a mutated object back to the version of the request; the reverse of {@link #shown}. */
-    default ObjectNode taken(ObjectNode object, AdmissionPlugin.Attributes write, Version version) {
+    /** Converts a mutated object back to the version of the request; the reverse of {@link #toMatchedVersion}. */
+    default ObjectNode toRequestVersion(ObjectNode object, AdmissionPlugin.Attributes write, Version version) {
         return !write.ofResource() || version.resource().equals(write.resource())
                 ? object
                 : converted(object, version, new Version(write.resource(), write.kind()));
@@ -58,8 +59,8 @@ public interface AdmittedObjects {
      *
      * @throws io.myriad.api.StatusException if it cannot be decoded as the kind
      */
-    ObjectNode completed(ObjectNode patched, Version version);
+    ObjectNode decodeAndDefault(ObjectNode patched, Version version);
 
-    /** Like {@link #completed}, but unknown fields cause an internal error. */
-    ObjectNode completedStrictly(ObjectNode patched, Version version);
+    /** Like {@link #decodeAndDefault}, but unknown fields cause an internal error. */
+    ObjectNode decodeAndDefaultStrictly(ObjectNode patched, Version version);
 }

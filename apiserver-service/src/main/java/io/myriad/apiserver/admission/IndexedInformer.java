@@ -100,9 +100,9 @@ public final class IndexedInformer<T> implements AutoCloseable {
         }
         try {
             informer.synced().get(SYNC_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException | ExecutionException notRead) {
+        } catch (TimeoutException | ExecutionException e) {
             throw new StatusException(Status.internal("timed out waiting for the " + resource + " informer to sync"));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StatusException(Status.internal("interrupted"));
         }

@@ -13,42 +13,42 @@ import tools.jackson.databind.node.ObjectNode;
  * changes the object, all mutating plugins run a second time. Used for one request by one thread.
  */
 public final class Reinvocation {
-    private final Map<String, Turn> turns = new HashMap<>();
-    private boolean second;
+    private final Map<String, PluginState> states = new HashMap<>();
+    private boolean secondPass;
     private boolean needed;
 
     /** Whether the object was changed in the first pass, so that the mutating plugins must be reinvoked. */
     boolean needed() {
-        return needed && !second;
+        return needed && !secondPass;
     }
 
     /** Starts the second pass. */
-    void again() {
-        second = true;
+    void startSecondPass() {
+        secondPass = true;
     }
 
     /** Returns the reinvocation state of a plugin, given the current object. */
-    Turn turn(String plugin, @Nullable ObjectNode object) {
-        Turn turn = turns.computeIfAbsent(plugin, first -> new Turn());
-        if (second && turn.left != null && !turn.left.equals(object)) {
+    PluginState stateOf(String plugin, @Nullable ObjectNode object) {
+        PluginState turn = states.computeIfAbsent(plugin, first -> new PluginState());
+        if (secondPass && turn.lastOutput != null && !turn.lastOutput.equals(object)) {
             turn.changed();
         }
         return turn;
     }
 
     /** The reinvocation state of one plugin: the webhooks or policies it has invoked and those it must reinvoke. */
-    public final class Turn {
-        private Set<Object> asked = Set.of();
-        private Set<Object> again = Set.of();
-        private @Nullable ObjectNode left;
+    public final class PluginState {
+        private Set<Object> invoked = Set.of();
+        private Set<Object> toReinvoke = Set.of();
+        private @Nullable ObjectNode lastOutput;
 
-        private Turn() {}
+        private PluginState() {}
 
         /**
          * Whether a webhook or policy is due: always in the first pass, in the second only if marked for reinvocation.
          */
-        public boolean isFor(Object who) {
-            return !second || again.contains(who);
+        public boolean shouldInvoke(Object key) {
+            return !secondPass || toReinvoke.contains(key);
         }
 
         /**
@@ -57,23 +57,23 @@ public final class Reinvocation {
          * @param reinvoked whether its {@code reinvocationPolicy} is {@code IfNeeded}
          * @param changed whether it changed the object
          */
-        public void ran(Object who, boolean reinvoked, boolean changed) {
+        public void recordInvocation(Object key, boolean reinvoked, boolean changed) {
             if (changed) {
                 changed();
                 needed = true;
             }
             if (reinvoked) {
-                asked = with(asked, Set.of(who));
+                invoked = union(invoked, Set.of(key));
             }
         }
 
         private void changed() {
-            again = with(again, asked);
-            asked = Set.of();
+            toReinvoke = union(toReinvoke, invoked);
+            invoked = Set.of();
         }
 
         /** Returns the union of two sets, without allocating in the common case that nothing needs reinvocation. */
-        private static Set<Object> with(Set<Object> some, Set<Object> more) {
+        private static Set<Object> union(Set<Object> some, Set<Object> more) {
             if (more.isEmpty()) {
                 return some;
             }
@@ -84,7 +84,7 @@ public final class Reinvocation {
 
         /** Records the plugin's output, so that changes by later plugins can be detected. */
         void end(@Nullable ObjectNode object) {
-            left = asked.isEmpty() || object == null ? null : object.deepCopy();
+            lastOutput = invoked.isEmpty() || object == null ? null : object.deepCopy();
         }
     }
 }

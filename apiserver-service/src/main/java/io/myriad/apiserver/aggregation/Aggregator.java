@@ -117,7 +117,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
                 changed.drainPermits();
                 idle = Isolated.test(log, "update APIServices, retrying", this::refresh);
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             log.debug("APIServices are no longer followed");
         }
     }
@@ -196,9 +196,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
             JsonNode resources = reader.read(api, path).content();
             return new Check(true, "Passed", "all checks passed", resources.path("resources").valueStream().toList(),
                     openApi(api, path));
-        } catch (IOException failure) {
+        } catch (IOException e) {
             return Check.failed("FailedDiscoveryCheck", "failing or missing response from " + api.server().url() + ": "
-                    + HttpsClients.reason(failure));
+                    + HttpsClients.reason(e));
         }
     }
 
@@ -207,7 +207,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         try {
             return reader.read(api, "/openapi/v3").content().path("paths").path(path.substring(1))
                     .path("serverRelativeURL").asString("");
-        } catch (IOException none) {
+        } catch (IOException e) {
             return "";
         }
     }
@@ -231,10 +231,10 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         apiService.withObjectProperty("status").putArray("conditions").add(wanted);
         try {
             writer.updateStatus(API_SERVICES, "", apiService);
-        } catch (StatusException failure) {
-            if (failure.status().reason() != StatusReason.NOT_FOUND
-                    && failure.status().reason() != StatusReason.CONFLICT) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND
+                    && e.status().reason() != StatusReason.CONFLICT) {
+                throw e;
             }
         }
     }

@@ -67,14 +67,14 @@ public final class ExtensionReader {
                 throw new IOException("answer from " + path + " is longer than " + (MAX_BYTES >> 20) + " MiB");
             }
             return new Document(JsonMapper.shared().readTree(content), response.headers().get("ETag", ""));
-        } catch (JacksonException malformed) {
-            throw new IOException("invalid JSON from " + path, malformed);
-        } catch (IOException failure) {
+        } catch (JacksonException e) {
+            throw new IOException("invalid JSON from " + path, e);
+        } catch (IOException e) {
             // An interrupt closes the socket of a virtual thread.
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw failure;
+            throw e;
         }
     }
 }

@@ -81,7 +81,7 @@ public final class LocalApiServices implements AutoCloseable {
                 changed.drainPermits();
                 complete = Isolated.test(log, "register local APIServices, retrying", this::reconcile);
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             log.debug("Local APIServices are no longer registered");
         }
     }
@@ -122,9 +122,9 @@ public final class LocalApiServices implements AutoCloseable {
                         spec.path("version").asString("")) == defined) {
                     write.run();
                 }
-            } catch (StatusException failure) {
-                if (!HARMLESS.contains(failure.status().reason())) {
-                    throw failure;
+            } catch (StatusException e) {
+                if (!HARMLESS.contains(e.status().reason())) {
+                    throw e;
                 }
             }
         });

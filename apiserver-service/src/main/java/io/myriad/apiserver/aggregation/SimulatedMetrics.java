@@ -93,7 +93,7 @@ public final class SimulatedMetrics {
     }
 
     private @Nullable ObjectNode node(ObjectNode node) {
-        if (!SimulatedPods.areOn(node)) {
+        if (!SimulatedPods.isSimulated(node)) {
             return null;
         }
         String name = node.path("metadata").path("name").asString("");
@@ -108,7 +108,7 @@ public final class SimulatedMetrics {
 
     private @Nullable ObjectNode pod(ObjectNode pod) {
         ObjectNode node = lookup.cached(NODES, "", pod.path("spec").path("nodeName").asString(""));
-        if (node == null || !SimulatedPods.areOn(node) || !SimulatedUsage.isRunning(pod)) {
+        if (node == null || !SimulatedPods.isSimulated(node) || !SimulatedUsage.isRunning(pod)) {
             return null;
         }
         ObjectNode metrics = described(pod);

@@ -63,7 +63,7 @@ public final class AddressObjects implements AddressAllocator {
 
     private Optional<String> search(AddressRange range, Predicate<String> take) {
         int size = range.size();
-        int lowerBand = range.lowerBand();
+        int lowerBand = range.staticBandSize();
         // The sequential search also starts in the upper (dynamic) band and wraps around to the lower (static) one.
         for (long i = size == 0 ? 0 : -RANDOM_TRIES; i < size; i++) {
             String address = range.address(i < 0 ? range.randomIndex(random) : (int) ((lowerBand + i) % size) + 1);
@@ -118,11 +118,11 @@ public final class AddressObjects implements AddressAllocator {
         try {
             writer.create(ADDRESSES, "", object);
             return true;
-        } catch (StatusException failure) {
-            if (failure.status().reason() == StatusReason.ALREADY_EXISTS) {
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
                 return false;
             }
-            throw failure;
+            throw e;
         }
     }
 
@@ -155,9 +155,9 @@ public final class AddressObjects implements AddressAllocator {
     public void release(String address) {
         try {
             writer.delete(ADDRESSES, "", canonical(address));
-        } catch (StatusException failure) {
-            if (failure.status().reason() != StatusReason.NOT_FOUND) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
             }
         }
     }

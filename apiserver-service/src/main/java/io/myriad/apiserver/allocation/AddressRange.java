@@ -99,12 +99,12 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
     }
 
     /** Returns the size of the static band: the low addresses that dynamic allocation uses last. */
-    int lowerBand() {
+    int staticBandSize() {
         return size() <= BAND_MIN ? 0 : Math.clamp(size() / 16, BAND_MIN, BAND_MAX);
     }
 
     /** A random index of the upper band. */
     int randomIndex(RandomGenerator random) {
-        return lowerBand() + 1 + random.nextInt(size() - lowerBand());
+        return staticBandSize() + 1 + random.nextInt(size() - staticBandSize());
     }
 }

@@ -40,9 +40,9 @@ public final class ServiceAllocation implements WriteHooks {
         try {
             addresses(service, old, dryRun, undo, confirm);
             nodePorts(service, old, dryRun, undo, confirm);
-        } catch (StatusException refused) {
+        } catch (StatusException e) {
             undo.forEach(Runnable::run);
-            throw refused;
+            throw e;
         }
         return stored -> (stored ? confirm : undo).forEach(Runnable::run);
     }
@@ -82,12 +82,12 @@ public final class ServiceAllocation implements WriteHooks {
             String given = addresses.allocate(family, namespace, name);
             undo.add(() -> addresses.release(given));
             return given;
-        } catch (StatusException failure) {
+        } catch (StatusException e) {
             // An invalid Service name is first detected here, by the validation of the IPAddress's parentRef.
-            if (failure.status().reason() == StatusReason.INVALID) {
-                throw invalid(name, "spec.clusterIPs", "", "failed to allocate IP: " + failure.getMessage());
+            if (e.status().reason() == StatusReason.INVALID) {
+                throw invalid(name, "spec.clusterIPs", "", "failed to allocate IP: " + e.getMessage());
             }
-            throw failure;
+            throw e;
         }
     }
 

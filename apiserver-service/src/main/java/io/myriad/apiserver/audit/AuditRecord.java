@@ -32,10 +32,10 @@ public final class AuditRecord {
     private final Map<String, String> annotations = new LinkedHashMap<>();
     private @Nullable User impersonated;
     private String impersonationConstraint = "";
-    private @Nullable JsonNode sent;
-    private @Nullable JsonNode answered;
+    private @Nullable JsonNode requestObject;
+    private @Nullable JsonNode responseObject;
     private boolean started;
-    private boolean over;
+    private boolean finished;
 
     AuditRecord(AuditTrail trail, AuditPolicy.Decision decision, AuditTrail.Origin origin, @Nullable User user,
             Authorizer.Attributes request, Instant received) {
@@ -65,9 +65,9 @@ public final class AuditRecord {
     }
 
     /** Records that the request failed authentication and was rejected with this Status. */
-    public synchronized void refused(ObjectNode status) {
+    public synchronized void unauthenticated(ObjectNode status) {
         if (wantsResponse()) {
-            answered = status;
+            responseObject = status;
         }
         write(AuditStage.RESPONSE_STARTED, status.path("code").asInt(), status);
     }
@@ -77,7 +77,7 @@ public final class AuditRecord {
      *
      * @param constraint the constrained impersonation verb that allowed it, or empty
      */
-    public synchronized void actsAs(User other, String constraint) {
+    public synchronized void impersonate(User other, String constraint) {
         impersonated = other;
         impersonationConstraint = constraint;
     }
@@ -88,18 +88,18 @@ public final class AuditRecord {
     }
 
     /** Records the request object or patch. */
-    public synchronized void sent(@Nullable JsonNode object) {
-        sent = object == null ? null : recorded(object);
+    public synchronized void requestObject(@Nullable JsonNode object) {
+        requestObject = object == null ? null : recorded(object);
     }
 
     /** Records the response object. */
-    public synchronized void answered(@Nullable JsonNode object) {
-        answered = object == null ? null : recorded(object);
+    public synchronized void responseObject(@Nullable JsonNode object) {
+        responseObject = object == null ? null : recorded(object);
     }
 
     /** Emits the ResponseStarted event of a long-running request. */
     public synchronized void started(int code) {
-        if (!started && !over) {
+        if (!started && !finished) {
             started = true;
             write(AuditStage.RESPONSE_STARTED, code, null);
         }
@@ -111,16 +111,16 @@ public final class AuditRecord {
      * @param status the Status in the response, or null
      */
     public synchronized void complete(int code, @Nullable JsonNode status) {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             write(AuditStage.RESPONSE_COMPLETE, code, status);
         }
     }
 
     /** Emits the Panic event after an unexpected exception. */
-    public synchronized void broken(String message) {
-        if (!over) {
-            over = true;
+    public synchronized void panic(String message) {
+        if (!finished) {
+            finished = true;
             write(AuditStage.PANIC, 500, JsonNodeFactory.instance.objectNode().put("status", "Failure")
                     .put("message", message).put("reason", "InternalError"));
         }
@@ -178,11 +178,11 @@ public final class AuditRecord {
             }
             said.put("code", code);
         }
-        if (sent != null) {
-            event.set("requestObject", sent);
+        if (requestObject != null) {
+            event.set("requestObject", requestObject);
         }
-        if (answered != null) {
-            event.set("responseObject", answered);
+        if (responseObject != null) {
+            event.set("responseObject", responseObject);
         }
         event.put("requestReceivedTimestamp", MICROS.format(received));
         event.put("stageTimestamp", MICROS.format(stage == AuditStage.REQUEST_RECEIVED ? received : trail.now()));
@@ -206,7 +206,9 @@ public final class AuditRecord {
     }
 
     private void reference(ObjectNode target) {
-        JsonNode metadata = sent == null ? JsonNodeFactory.instance.missingNode() : sent.path("metadata");
+        JsonNode metadata = requestObject == null
+                ? JsonNodeFactory.instance.missingNode()
+                : requestObject.path("metadata");
         text(target, "resource", request.resource());
         text(target, "namespace", request.namespace());
         text(target, "name", request.name().isEmpty() ? metadata.path("name").asString("") : request.name());

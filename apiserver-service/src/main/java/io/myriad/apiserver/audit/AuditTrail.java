@@ -88,9 +88,9 @@ public final class AuditTrail implements AutoCloseable {
         for (Output output : outputs) {
             try {
                 output.sink.write(List.of(event));
-            } catch (IOException lost) {
+            } catch (IOException e) {
                 output.errors.increment();
-                log.error("Audit backend {} dropped an event: {}", output.name, lost.getMessage());
+                log.error("Audit backend {} dropped an event: {}", output.name, e.getMessage());
                 kept &= !output.strict;
             }
         }

@@ -21,16 +21,16 @@ final class BatchedSink implements AuditSink {
      *
      * @param queue the buffer size in events
      * @param size the maximum batch size
-     * @param patience the maximum wait for a batch to fill
+     * @param maxWait the maximum wait for a batch to fill
      * @param perSecond the maximum number of batches per second, or 0 for no limit
      * @param burst the burst size of that rate limit
      */
-    public record Settings(int queue, int size, Duration patience, double perSecond, int burst) {}
+    public record Settings(int queue, int size, Duration maxWait, double perSecond, int burst) {}
 
     private static final Logger log = LoggerFactory.getLogger(BatchedSink.class);
     private static final long CLOSE_MILLIS = 5_000;
     /** The polling interval while waiting. */
-    private static final long SLICE_NANOS = 50_000_000;
+    private static final long POLL_NANOS = 50_000_000;
 
     private final Settings settings;
     private final AuditSink next;
@@ -58,7 +58,7 @@ final class BatchedSink implements AuditSink {
         double allowance = settings.burst();
         long beforeNanos = System.nanoTime();
         while (!closed || !waiting.isEmpty()) {
-            List<byte[]> batch = gather();
+            List<byte[]> batch = nextBatch();
             if (batch.isEmpty()) {
                 continue;
             }
@@ -73,10 +73,10 @@ final class BatchedSink implements AuditSink {
             }
             try {
                 next.write(batch);
-            } catch (IOException lost) {
-                log.error("Dropped {} audit events: {}", batch.size(), lost.getMessage());
-            } catch (RuntimeException | Error failure) {
-                log.error("Dropped {} audit events", batch.size(), failure);
+            } catch (IOException e) {
+                log.error("Dropped {} audit events: {}", batch.size(), e.getMessage());
+            } catch (RuntimeException | Error e) {
+                log.error("Dropped {} audit events", batch.size(), e);
             }
         }
     }
@@ -85,14 +85,14 @@ final class BatchedSink implements AuditSink {
     private void pause(long nanos) {
         long deadline = System.nanoTime() + nanos;
         for (long left = nanos; left > 0 && !closed; left = deadline - System.nanoTime()) {
-            LockSupport.parkNanos(this, Math.min(left, SLICE_NANOS));
+            LockSupport.parkNanos(this, Math.min(left, POLL_NANOS));
         }
     }
 
     /** Collects the next batch until it is full or the maximum wait has passed. */
-    private List<byte[]> gather() {
+    private List<byte[]> nextBatch() {
         List<byte[]> batch = new ArrayList<>();
-        long deadline = System.nanoTime() + settings.patience().toNanos();
+        long deadline = System.nanoTime() + settings.maxWait().toNanos();
         while (batch.size() < settings.size()) {
             byte[] event = waiting.poll();
             if (event != null) {
@@ -103,7 +103,7 @@ final class BatchedSink implements AuditSink {
             if (closed || left <= 0 && !batch.isEmpty()) {
                 break;
             }
-            LockSupport.parkNanos(this, left <= 0 ? SLICE_NANOS : Math.min(left, SLICE_NANOS));
+            LockSupport.parkNanos(this, left <= 0 ? POLL_NANOS : Math.min(left, POLL_NANOS));
         }
         return batch;
     }
@@ -114,7 +114,7 @@ final class BatchedSink implements AuditSink {
         LockSupport.unpark(thread);
         try {
             thread.join(CLOSE_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         next.close();

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
@@ -102,7 +104,7 @@ final class LogFile implements AuditSink {
             if (out == null) {
                 out = open();
             }
-            byte[] line = java.util.Arrays.copyOf(event, event.length + 1);
+            byte[] line = Arrays.copyOf(event, event.length + 1);
             line[event.length] = '\n';
             out.write(line);
             size += line.length;
@@ -129,8 +131,8 @@ final class LogFile implements AuditSink {
         }
         try {
             deleteOld();
-        } catch (IOException failure) {
-            log.warn("Failed to delete old audit logs of {}: {}", file, failure.toString());
+        } catch (IOException e) {
+            log.warn("Failed to delete old audit logs of {}: {}", file, e.toString());
         }
     }
 
@@ -180,7 +182,7 @@ final class LogFile implements AuditSink {
         }
         try {
             return TIME.parse(plain.substring(start.length(), plain.length() - extension().length()), Instant::from);
-        } catch (java.time.DateTimeException another) {
+        } catch (DateTimeException e) {
             return null;
         }
     }
@@ -192,8 +194,8 @@ final class LogFile implements AuditSink {
                 out.close();
                 out = null;
             }
-        } catch (IOException failure) {
-            log.warn("Failed to close audit log {}: {}", file, failure.toString());
+        } catch (IOException e) {
+            log.warn("Failed to close audit log {}: {}", file, e.toString());
         }
     }
 }

@@ -14,14 +14,14 @@ final class WebhookSink implements AuditSink {
             .getBytes(StandardCharsets.US_ASCII);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ATTEMPTS = 5;
-    private static final double GROWTH = 1.5;
+    private static final double BACKOFF_FACTOR = 1.5;
 
     private final WebhookTarget target;
-    private final Duration firstPause;
+    private final Duration initialBackoff;
 
-    WebhookSink(WebhookTarget target, Duration firstPause) {
+    WebhookSink(WebhookTarget target, Duration initialBackoff) {
         this.target = target;
-        this.firstPause = firstPause;
+        this.initialBackoff = initialBackoff;
     }
 
     @Override
@@ -42,7 +42,7 @@ final class WebhookSink implements AuditSink {
         if (token != null) {
             request.header("Authorization", "Bearer " + token);
         }
-        double pauseMillis = firstPause.toMillis();
+        double pauseMillis = initialBackoff.toMillis();
         for (int attempt = 1;; attempt++) {
             String failure;
             boolean again = true;
@@ -53,22 +53,22 @@ final class WebhookSink implements AuditSink {
                 }
                 failure = "it answered " + code;
                 again = code == 429 || code >= 500;
-            } catch (IOException unreachable) {
-                failure = unreachable.getMessage() == null ? unreachable.toString() : unreachable.getMessage();
-            } catch (InterruptedException closing) {
+            } catch (IOException e) {
+                failure = e.getMessage() == null ? e.toString() : e.getMessage();
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("server is shutting down", closing);
+                throw new IOException("server is shutting down", e);
             }
             if (!again || attempt == ATTEMPTS) {
                 throw new IOException("audit webhook " + target.server() + " failed: " + failure);
             }
             try {
                 Thread.sleep((long) pauseMillis);
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("server is shutting down", closing);
+                throw new IOException("server is shutting down", e);
             }
-            pauseMillis *= GROWTH;
+            pauseMillis *= BACKOFF_FACTOR;
         }
     }
 

@@ -73,7 +73,7 @@ public final class BootstrapTokens implements Authenticator {
     private static String text(JsonNode data, String key) {
         try {
             return new String(Base64.getDecoder().decode(data.path(key).asString("")), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }
@@ -83,7 +83,7 @@ public final class BootstrapTokens implements Authenticator {
         try {
             Instant end = expiration.isEmpty() ? Instant.MAX : OffsetDateTime.parse(expiration).toInstant();
             return !clock.instant().isBefore(end);
-        } catch (DateTimeException unreadable) {
+        } catch (DateTimeException e) {
             return true;
         }
     }

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.authentication;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
@@ -12,6 +13,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Date;
@@ -87,7 +89,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private static final String PRIVATE_CLAIMS = "kubernetes.io";
     private static final String USER_PREFIX = "system:serviceaccount:";
     /** The issuer of legacy Secret-based tokens, which have no expiration and no audience. */
-    private static final String KEPT_ISSUER = "kubernetes/serviceaccount";
+    private static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
     private static final int TOKEN_LENGTH_LIMIT = 16 * 1024;
     private static final long CLOCK_SKEW_SECONDS = 60;
@@ -103,9 +105,9 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private final List<Verifier> verifiers;
     private final ObjectLookup lookup;
     private final InstantSource clock;
-    private final LongAdder keptUses = new LongAdder();
-    private final LongAdder lateUses = new LongAdder();
-    private final LongAdder timelyUses = new LongAdder();
+    private final LongAdder legacyUses = new LongAdder();
+    private final LongAdder staleUses = new LongAdder();
+    private final LongAdder validUses = new LongAdder();
 
     /**
      * @param issuers the accepted {@code iss} claims; the first one is used for new tokens
@@ -131,9 +133,9 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             }
             this.verifiers = List.copyOf(all);
             this.header = header(signingKey);
-        } catch (JOSEException unusable) {
-            throw new IllegalArgumentException("invalid service account key: " + unusable.getMessage(),
-                    unusable);
+        } catch (JOSEException e) {
+            throw new IllegalArgumentException("invalid service account key: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -161,7 +163,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         JWSAlgorithm algorithm = signingKey instanceof RSAPrivateKey
                 ? JWSAlgorithm.RS256
                 : signer.supportedJWSAlgorithms().iterator().next();
-        byte[] probe = issuers.getFirst().getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        byte[] probe = issuers.getFirst().getBytes(StandardCharsets.UTF_8);
         JWSHeader bare = new JWSHeader(algorithm);
         for (Verifier verifier : verifiers) {
             if (verifier.verifier.supportedJWSAlgorithms().contains(algorithm)
@@ -178,17 +180,17 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 
     /** Registers the counters for legacy tokens and for stale and valid uses of extended tokens. */
     @Override
     public void bindTo(MeterRegistry registry) {
-        FunctionCounter.builder("serviceaccount_legacy_tokens_total", keptUses, LongAdder::sum).register(registry);
-        FunctionCounter.builder("serviceaccount_stale_tokens_total", lateUses, LongAdder::sum).register(registry);
-        FunctionCounter.builder("serviceaccount_valid_tokens_total", timelyUses, LongAdder::sum).register(registry);
+        FunctionCounter.builder("serviceaccount_legacy_tokens_total", legacyUses, LongAdder::sum).register(registry);
+        FunctionCounter.builder("serviceaccount_stale_tokens_total", staleUses, LongAdder::sum).register(registry);
+        FunctionCounter.builder("serviceaccount_valid_tokens_total", validUses, LongAdder::sum).register(registry);
     }
 
     /** Returns the {@code iss} claim of new tokens. */
@@ -248,14 +250,14 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         SignedJWT token = new SignedJWT(header, set);
         try {
             token.sign(signer);
-        } catch (JOSEException failure) {
+        } catch (JOSEException e) {
             throw new StatusException(Status.internal("failed to sign token"));
         }
         ObjectNode status = request.putObject("status");
         status.put("token", token.serialize());
         // Report the requested expiration even for an extended token, so that kubelets refresh it as usual.
         status.put("expirationTimestamp",
-                now.plusSeconds(seconds).truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString());
+                now.plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
     /** Returns the requested lifetime in seconds, capped at the maximum with a warning. */
@@ -343,18 +345,18 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             if (claims.getIssuer() == null) {
                 return null;
             }
-            if (KEPT_ISSUER.equals(claims.getIssuer())) {
+            if (LEGACY_ISSUER.equals(claims.getIssuer())) {
                 User user = accepted.stream().anyMatch(audiences::contains) && checked(jwt)
-                        ? userOfKept(token, claims)
+                        ? userOfLegacyToken(token, claims)
                         : null;
                 if (user != null) {
-                    keptUses.increment();
+                    legacyUses.increment();
                 }
                 return user;
             }
             return issuers.contains(claims.getIssuer()) && checked(jwt) && inTime(claims)
                     && accepted.stream().anyMatch(claims.getAudience()::contains) ? user(claims) : null;
-        } catch (ParseException | JOSEException notAToken) {
+        } catch (ParseException | JOSEException e) {
             return null;
         }
     }
@@ -365,7 +367,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             SignedJWT jwt = SignedJWT.parse(token);
             jwt.getJWTClaimsSet();
             return jwt;
-        } catch (RuntimeException malformed) {
+        } catch (RuntimeException e) {
             throw new ParseException("malformed token", 0);
         }
     }
@@ -426,18 +428,18 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             }
         }
         if (bound.get("warnafter") instanceof Number renewedBy) {
-            (clock.instant().getEpochSecond() > renewedBy.longValue() ? lateUses : timelyUses).increment();
+            (clock.instant().getEpochSecond() > renewedBy.longValue() ? staleUses : validUses).increment();
         }
         return new User(USER_PREFIX + namespace + ":" + name, uid,
                 List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace), extra);
     }
 
     /** Authenticates a legacy token, which is valid as long as its Secret contains it. */
-    private @Nullable User userOfKept(String token, JWTClaimsSet claims) throws ParseException {
-        String namespace = kept(claims, "namespace");
-        String name = kept(claims, "service-account.name");
-        String uid = kept(claims, "service-account.uid");
-        String secretName = kept(claims, "secret.name");
+    private @Nullable User userOfLegacyToken(String token, JWTClaimsSet claims) throws ParseException {
+        String namespace = legacyClaim(claims, "namespace");
+        String name = legacyClaim(claims, "service-account.name");
+        String uid = legacyClaim(claims, "service-account.uid");
+        String secretName = legacyClaim(claims, "secret.name");
         if (namespace.isEmpty() || name.isEmpty() || uid.isEmpty() || secretName.isEmpty()
                 || !(USER_PREFIX + namespace + ":" + name).equals(claims.getSubject())) {
             return null;
@@ -457,19 +459,19 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 : null;
     }
 
-    private static String kept(JWTClaimsSet claims, String name) throws ParseException {
-        String value = claims.getStringClaim(KEPT_ISSUER + "/" + name);
+    private static String legacyClaim(JWTClaimsSet claims, String name) throws ParseException {
+        String value = claims.getStringClaim(LEGACY_ISSUER + "/" + name);
         return value == null ? "" : value;
     }
 
     private static boolean holds(ObjectNode secret, String token) {
-        String encoded = Base64.getEncoder().encodeToString(token.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        String encoded = Base64.getEncoder().encodeToString(token.getBytes(StandardCharsets.UTF_8));
         JsonNode metadata = secret.path("metadata");
         return metadata.path("deletionTimestamp").isMissingNode()
                 && metadata.path("labels").path(INVALID_SINCE).isMissingNode()
-                && MessageDigest.isEqual(encoded.getBytes(java.nio.charset.StandardCharsets.US_ASCII),
+                && MessageDigest.isEqual(encoded.getBytes(StandardCharsets.US_ASCII),
                         secret.path("data").path("token").stringValue("")
-                                .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+                                .getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns the metadata of an object, or null if it does not exist or its UID differs. */

@@ -80,10 +80,10 @@ public final class Impersonation {
      */
     public record Impersonated(User user, String constraint) {}
 
-    private static final int MAX_REMEMBERED_SENDERS = 10_000;
+    private static final int MAX_CACHED_REQUESTERS = 10_000;
 
     private final Authorizer authorizer;
-    private final Cache<String, Mode> lastModes = CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED_SENDERS).build();
+    private final Cache<String, Mode> lastModes = CacheBuilder.newBuilder().maximumSize(MAX_CACHED_REQUESTERS).build();
 
     public Impersonation(Authorizer authorizer) {
         this.authorizer = authorizer;
@@ -116,40 +116,41 @@ public final class Impersonation {
 
     private @Nullable Status refusal(Mode mode, User wanted, Authorizer.Attributes request) {
         if (mode == Mode.UNCONSTRAINED) {
-            return refusal(rights(request.user(), VERB, "", wanted));
+            return refusal(permissions(request.user(), VERB, "", wanted));
         }
-        User sender = mode == Mode.ASSOCIATED_NODE ? withoutValues(request.user()) : request.user();
+        User requester = mode == Mode.ASSOCIATED_NODE ? withoutValues(request.user()) : request.user();
         String verb = VERB + ":" + mode.key;
-        Status refusal = refusal(List.of(request.as(sender).withVerb(VERB + "-on:" + mode.key + ":" + request.verb())));
+        Status refusal = refusal(
+                List.of(request.as(requester).withVerb(VERB + "-on:" + mode.key + ":" + request.verb())));
         if (refusal != null) {
             return refusal;
         }
         String node = node(wanted.name());
         if (node != null) {
             // The permission to impersonate the associated node is checked independently of the node name.
-            return refusal(List.of(right(sender, verb, AUTHENTICATION, "nodes", "",
+            return refusal(List.of(permission(requester, verb, AUTHENTICATION, "nodes", "",
                     mode == Mode.ASSOCIATED_NODE ? "*" : node)));
         }
-        List<Authorizer.Attributes> rights = rights(sender, verb, AUTHENTICATION, wanted);
-        for (Authorizer.Attributes right : rights) {
-            String ban = ban(right);
+        List<Authorizer.Attributes> permissions = permissions(requester, verb, AUTHENTICATION, wanted);
+        for (Authorizer.Attributes permission : permissions) {
+            String ban = ban(permission);
             if (!ban.isEmpty()) {
-                return right.forbidden(ban);
+                return permission.forbidden(ban);
             }
         }
-        return refusal(rights);
+        return refusal(permissions);
     }
 
     /** Returns why constrained impersonation never allows this attribute, or empty if it can be allowed. */
-    private static String ban(Authorizer.Attributes right) {
-        String key = right.subresource();
-        return switch (right.resource()) {
-            case "groups" -> right.name().isEmpty()
+    private static String ban(Authorizer.Attributes permission) {
+        String key = permission.subresource();
+        return switch (permission.resource()) {
+            case "groups" -> permission.name().isEmpty()
                     ? "impersonating the empty string group is not allowed"
-                    : right.name().equals(AuthorizerChain.MASTERS)
+                    : permission.name().equals(AuthorizerChain.MASTERS)
                             ? "impersonating the system:masters group is not allowed"
                             : "";
-            case "userextras" -> right.name().isEmpty()
+            case "userextras" -> permission.name().isEmpty()
                     ? "impersonating the empty string value in extra is not allowed"
                     : !Names.domainPrefixedPath(key).isEmpty() || !key.equals(key.toLowerCase(Locale.ROOT))
                             ? "impersonating an invalid key in extra is not allowed: \"" + key + "\""
@@ -159,42 +160,43 @@ public final class Impersonation {
     }
 
     /** Returns the authorization checks for impersonating a user: one each for the name, UID, groups and extras. */
-    private static List<Authorizer.Attributes> rights(User sender, String verb, String group, User wanted) {
-        List<Authorizer.Attributes> rights = new ArrayList<>();
+    private static List<Authorizer.Attributes> permissions(User requester, String verb, String group, User wanted) {
+        List<Authorizer.Attributes> permissions = new ArrayList<>();
         Account account = Account.of(wanted.name());
-        rights.add(account == null
-                ? right(sender, verb, group, "users", "", wanted.name())
-                : new Authorizer.Attributes(sender, verb, account.namespace, group, "v1", "serviceaccounts", "",
+        permissions.add(account == null
+                ? permission(requester, verb, group, "users", "", wanted.name())
+                : new Authorizer.Attributes(requester, verb, account.namespace, group, "v1", "serviceaccounts", "",
                         account.name, "", ""));
         if (!wanted.uid().isEmpty()) {
-            rights.add(right(sender, verb, AUTHENTICATION, "uids", "", wanted.uid()));
+            permissions.add(permission(requester, verb, AUTHENTICATION, "uids", "", wanted.uid()));
         }
-        wanted.groups().forEach(name -> rights.add(right(sender, verb, group, "groups", "", name)));
+        wanted.groups().forEach(name -> permissions.add(permission(requester, verb, group, "groups", "", name)));
         wanted.extra().forEach((key, values) -> values
-                .forEach(value -> rights.add(right(sender, verb, AUTHENTICATION, "userextras", key, value))));
-        return rights;
+                .forEach(value -> permissions
+                        .add(permission(requester, verb, AUTHENTICATION, "userextras", key, value))));
+        return permissions;
     }
 
-    private static Authorizer.Attributes right(User sender, String verb, String group, String resource,
+    private static Authorizer.Attributes permission(User requester, String verb, String group, String resource,
             String subresource, String name) {
-        return new Authorizer.Attributes(sender, verb, "", group, "v1", resource, subresource, name, "", "");
+        return new Authorizer.Attributes(requester, verb, "", group, "v1", resource, subresource, name, "", "");
     }
 
-    private @Nullable Status refusal(List<Authorizer.Attributes> rights) {
-        for (Authorizer.Attributes right : rights) {
-            Authorizer.Decision decision = authorizer.authorize(right);
+    private @Nullable Status refusal(List<Authorizer.Attributes> permissions) {
+        for (Authorizer.Attributes permission : permissions) {
+            Authorizer.Decision decision = authorizer.authorize(permission);
             if (!decision.allowed()) {
-                return right.forbidden(decision.reason());
+                return permission.forbidden(decision.reason());
             }
         }
         return null;
     }
 
     /** Returns the requester with only the keys of its extras, so that it is identical on all nodes. */
-    private static User withoutValues(User sender) {
-        return new User(sender.name(), sender.uid(), sender.groups(), Map.of(
+    private static User withoutValues(User requester) {
+        return new User(requester.name(), requester.uid(), requester.groups(), Map.of(
                 "authentication.kubernetes.io/associated-node-keys",
-                List.copyOf(new TreeSet<>(sender.extra().keySet()))));
+                List.copyOf(new TreeSet<>(requester.extra().keySet()))));
     }
 
     /** Returns the user with the groups implied by its name added. */

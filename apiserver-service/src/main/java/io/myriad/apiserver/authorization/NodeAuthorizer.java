@@ -244,7 +244,7 @@ public final class NodeAuthorizer implements Authorizer {
         try {
             return FieldSelector.parse(request.fieldSelector()).requirements().stream()
                     .anyMatch(one -> one.equal() && one.field().equals(NODE_NAME) && one.value().equals(node));
-        } catch (StatusException malformed) {
+        } catch (StatusException e) {
             return false;
         }
     }

@@ -44,12 +44,12 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
 
     /** Returns the permissions in {@code wanted} that {@code owned} does not cover, as single-permission rules. */
     static List<PolicyRule> uncovered(List<PolicyRule> owned, List<PolicyRule> wanted) {
-        return wanted.stream().flatMap(rule -> rule.simple().stream())
+        return wanted.stream().flatMap(rule -> rule.breakdown().stream())
                 .filter(simple -> owned.stream().noneMatch(own -> own.coversSimple(simple))).toList();
     }
 
     /** Compacts rules that differ only in their verbs. */
-    static List<PolicyRule> merged(List<PolicyRule> rules) {
+    static List<PolicyRule> compact(List<PolicyRule> rules) {
         Map<PolicyRule, Set<String>> verbs = new LinkedHashMap<>();
         for (PolicyRule rule : rules) {
             verbs.computeIfAbsent(rule.withVerbs(List.of()), any -> new LinkedHashSet<>()).addAll(rule.verbs);
@@ -63,7 +63,7 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
     }
 
     /** Formats the rule for error messages, as kube-apiserver does. */
-    String shown() {
+    String format() {
         List<String> parts = new ArrayList<>();
         show(parts, "APIGroups", apiGroups);
         show(parts, "Resources", resources);
@@ -97,7 +97,7 @@ record PolicyRule(List<String> verbs, List<String> apiGroups, List<String> resou
     }
 
     /** Breaks the rule down into one rule per combination of verb, group, resource and name. */
-    List<PolicyRule> simple() {
+    List<PolicyRule> breakdown() {
         List<PolicyRule> result = new ArrayList<>();
         for (String verb : verbs) {
             for (String url : nonResourceUrls) {

@@ -134,7 +134,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
             owned.add(rule);
             return false;
         });
-        return PolicyRule.merged(PolicyRule.uncovered(owned, PolicyRule.of(wanted))).stream().map(PolicyRule::shown)
+        return PolicyRule.compact(PolicyRule.uncovered(owned, PolicyRule.of(wanted))).stream().map(PolicyRule::format)
                 .sorted().toList();
     }
 

@@ -18,17 +18,17 @@ import io.myriad.apiserver.authentication.User;
 public final class StartupAuthorizer implements Authorizer {
     private final Authorizer authorizer;
     private final Future<?> ready;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * @param authorizer the delegate
      * @param ready completes when the delegate's informers have synced
-     * @param patience how long a denied request waits for that before the denial is returned
+     * @param timeout how long a denied request waits for that before the denial is returned
      */
-    public StartupAuthorizer(Authorizer authorizer, Future<?> ready, Duration patience) {
+    public StartupAuthorizer(Authorizer authorizer, Future<?> ready, Duration timeout) {
         this.authorizer = authorizer;
         this.ready = ready;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
@@ -47,12 +47,12 @@ public final class StartupAuthorizer implements Authorizer {
 
     private boolean awaitReady() {
         try {
-            ready.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
-        } catch (ExecutionException | TimeoutException notReady) {
+        } catch (ExecutionException | TimeoutException e) {
             return false;
         }
     }

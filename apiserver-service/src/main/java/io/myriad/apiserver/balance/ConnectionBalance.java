@@ -24,8 +24,8 @@ import io.myriad.apiserver.storage.ServerKeys;
  * since.
  */
 public final class ConnectionBalance implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionBalance.class);
-    private static final long TURN_SECONDS = 10;
+    private static final Logger log = LoggerFactory.getLogger(ConnectionBalance.class);
+    private static final long ROUND_SECONDS = 10;
     /** The TTL of a server's key, which expires after two missed rounds. */
     private static final long EXPIRY_SECONDS = 30;
 
@@ -34,7 +34,7 @@ public final class ConnectionBalance implements AutoCloseable {
         int count();
 
         /** Asks the clients of this many connections to reconnect, to any server. */
-        void giveAway(int number);
+        void shed(int number);
     }
 
     private final ServerKeys servers;
@@ -59,18 +59,18 @@ public final class ConnectionBalance implements AutoCloseable {
     public boolean isAlone() {
         try {
             return others(0).isEmpty();
-        } catch (StatusException unknown) {
+        } catch (StatusException e) {
             return true;
         }
     }
 
     /** Starts balancing these connections periodically. */
     public void start(Connections connections) {
-        timer.scheduleWithFixedDelay(() -> attempt(() -> turn(connections)), 0, TURN_SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> attempt(() -> turn(connections)), 0, ROUND_SECONDS, TimeUnit.SECONDS);
     }
 
     private static void attempt(Isolated.Step step) {
-        Isolated.run(LOG, "compare connections with other API servers", step);
+        Isolated.run(log, "compare connections with other API servers", step);
     }
 
     void turn(Connections connections) {
@@ -81,9 +81,9 @@ public final class ConnectionBalance implements AutoCloseable {
         lastCount = count;
         lastRevision = revision;
         if (surplus > 0) {
-            LOG.info("Asking {} of {} clients to connect again: the other API servers have {} connections", surplus,
+            log.info("Asking {} of {} clients to connect again: the other API servers have {} connections", surplus,
                     count, others);
-            connections.giveAway(surplus);
+            connections.shed(surplus);
         }
     }
 

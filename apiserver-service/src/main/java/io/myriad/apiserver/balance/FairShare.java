@@ -14,14 +14,14 @@ final class FairShare {
     private static final int TOLERANCE_PERCENT = 3;
     /** A smaller surplus is not worth the TLS handshakes. */
     private static final int SURPLUS_MIN = 4;
-    private static final int PAUSE_MAX_TURNS = 60;
+    private static final int BACKOFF_MAX_ROUNDS = 60;
     /** The unsuccessful rounds before backing off. Connections shed by other servers can mask success for a while. */
     private static final int FAILURES_MIN = 3;
 
     private int surplusBefore = Integer.MAX_VALUE;
     private int failures;
     private int pause = 1;
-    private int turnsLeft;
+    private int roundsLeft;
 
     /**
      * Runs one round.
@@ -37,16 +37,16 @@ final class FairShare {
         if (surplus < SURPLUS_MIN || surplus * 100L <= (long) share * TOLERANCE_PERCENT) {
             surplusBefore = Integer.MAX_VALUE;
             failures = 0;
-            turnsLeft = 0;
+            roundsLeft = 0;
             return 0;
         }
-        if (turnsLeft > 0) {
-            turnsLeft--;
+        if (roundsLeft > 0) {
+            roundsLeft--;
             return 0;
         }
         failures = surplus < surplusBefore ? 0 : failures + 1;
-        pause = failures < FAILURES_MIN ? 1 : Math.min(2 * pause, PAUSE_MAX_TURNS);
-        turnsLeft = pause - 1;
+        pause = failures < FAILURES_MIN ? 1 : Math.min(2 * pause, BACKOFF_MAX_ROUNDS);
+        roundsLeft = pause - 1;
         surplusBefore = surplus;
         return Math.ceilDiv(surplus, 2);
     }

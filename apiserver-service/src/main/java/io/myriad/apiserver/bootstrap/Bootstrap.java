@@ -89,7 +89,7 @@ public final class Bootstrap {
     private final ObjectWriter writer;
     private final Settings settings;
     private final InstantSource clock;
-    private final Set<List<Object>> there = ConcurrentHashMap.newKeySet();
+    private final Set<List<Object>> ensured = ConcurrentHashMap.newKeySet();
 
     public Bootstrap(ObjectLookup lookup, ObjectWriter writer, Settings settings, InstantSource clock) {
         this.lookup = lookup;
@@ -117,7 +117,7 @@ public final class Bootstrap {
 
     /** Returns the number of objects ensured so far, to detect progress between failed attempts. */
     public int progress() {
-        return there.size();
+        return ensured.size();
     }
 
     /** Creates all missing objects. Throws a StatusException if the store fails. */
@@ -141,7 +141,7 @@ public final class Bootstrap {
         boolean isNew = lookup.current(namespaces.getFirst().resource, "", "kube-system") == null;
         int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
                 + ensureAll(List.of(service()));
-        there.clear();
+        ensured.clear();
         if (made > 0) {
             log.info("Created {} default cluster objects", made);
         }
@@ -170,14 +170,14 @@ public final class Bootstrap {
             List<Future<Boolean>> results = new ArrayList<>(entries.size());
             for (Entry entry : entries) {
                 List<Object> place = List.of(entry.resource, entry.namespace, entry.name);
-                if (there.contains(place)) {
+                if (ensured.contains(place)) {
                     continue;
                 }
                 Callable<Boolean> task = () -> {
                     permits.acquire();
                     try {
                         boolean isNew = ensure(entry);
-                        there.add(place);
+                        ensured.add(place);
                         return isNew;
                     } finally {
                         permits.release();
@@ -188,12 +188,12 @@ public final class Bootstrap {
             for (Future<Boolean> result : results) {
                 made += result.get() ? 1 : 0;
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException failure) {
-            throw failure.getCause() instanceof StatusException status
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof StatusException status
                     ? status
-                    : new IllegalStateException(failure.getCause());
+                    : new IllegalStateException(e.getCause());
         }
         return made;
     }
@@ -213,11 +213,11 @@ public final class Bootstrap {
         }
         try {
             writer.create(entry.resource, entry.namespace, object.deepCopy());
-        } catch (StatusException failure) {
-            if (failure.status().reason() == StatusReason.ALREADY_EXISTS) {
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
                 return false;
             }
-            throw failure;
+            throw e;
         }
         if (object.has("status")) {
             writeStatus(entry, object);
@@ -301,9 +301,9 @@ public final class Bootstrap {
     private static void updateUnlessChanged(Runnable update) {
         try {
             update.run();
-        } catch (StatusException failure) {
-            if (failure.status().reason() != StatusReason.CONFLICT) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.CONFLICT) {
+                throw e;
             }
         }
     }
@@ -327,7 +327,7 @@ public final class Bootstrap {
         try {
             LocalDate.parse(text);
             return true;
-        } catch (DateTimeParseException other) {
+        } catch (DateTimeParseException e) {
             return false;
         }
     }
@@ -365,8 +365,8 @@ public final class Bootstrap {
                 throw new IllegalStateException(TABLE + " is missing from the class path");
             }
             read(new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)), entries);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return entries;
     }
@@ -376,9 +376,9 @@ public final class Bootstrap {
         if (settings.moreObjects != null) {
             try (BufferedReader lines = Files.newBufferedReader(settings.moreObjects)) {
                 read(lines, entries);
-            } catch (IOException | JacksonException failure) {
+            } catch (IOException | JacksonException e) {
                 throw new IllegalStateException("failed to read the objects in " + settings.moreObjects + ": "
-                        + failure.getMessage(), failure);
+                        + e.getMessage(), e);
             }
         }
         return entries;

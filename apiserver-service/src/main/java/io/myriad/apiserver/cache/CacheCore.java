@@ -30,7 +30,7 @@ final class CacheCore {
     private final ResourceStore store;
     private final CacheMemory memory;
     private final LongSupplier nanoTime;
-    private final Feed feed;
+    private final Feed storeWatcher;
     private final EventHistory history;
     private final Topics topics;
     private final Indexes indexes;
@@ -38,9 +38,9 @@ final class CacheCore {
     private volatile CacheState state = CacheState.INITIAL;
 
     private Phase phase = Phase.EMPTY;
-    private final List<Change> heldBack = new ArrayList<>();
-    private long heldBackBytes;
-    private boolean heldBackAll;
+    private final List<Change> buffered = new ArrayList<>();
+    private long bufferedBytes;
+    private boolean bufferComplete;
     private long objectBytes;
     private boolean inBatch;
     private ObjectTree tree = ObjectTree.EMPTY;
@@ -50,18 +50,19 @@ final class CacheCore {
     /**
      * @param store the store client for this resource
      * @param watchField the selectable field by which watches are indexed (upstream's trigger index), or null
-     * @param feed the source of store events
+     * @param storeWatcher the source of store events
      * @param nanoTime the clock
      */
-    CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, Feed feed, LongSupplier nanoTime) {
+    CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, Feed storeWatcher,
+            LongSupplier nanoTime) {
         this.store = store;
         this.nanoTime = nanoTime;
-        this.feed = feed;
-        this.memory = feed.memory();
+        this.storeWatcher = storeWatcher;
+        this.memory = storeWatcher.memory();
         this.history = new EventHistory(limits, memory);
         this.topics = new Topics(store.indexer(), watchField);
         this.watchField = watchField;
-        this.indexes = new Indexes(store.indexer(), feed.writer());
+        this.indexes = new Indexes(store.indexer(), storeWatcher.writer());
     }
 
     /** Returns the latest published snapshot. */
@@ -71,11 +72,11 @@ final class CacheCore {
 
     /** Returns the revision up to which all store events have been received. Read it before {@link #state}. */
     long head() {
-        return feed.head();
+        return storeWatcher.head();
     }
 
-    Feed feed() {
-        return feed;
+    Feed storeWatcher() {
+        return storeWatcher;
     }
 
     EventHistory history() {
@@ -99,33 +100,33 @@ final class CacheCore {
     }
 
     /** Counts a watch that was terminated because its next event was evicted from the event history. */
-    void fellBehind() {
+    void countTerminatedWatcher() {
         store.metrics().terminatedWatchers.increment();
     }
 
     /** Starts buffering store events; the caller then lists the objects from the store. */
     void startLoading() {
-        dropHeldBack();
-        heldBackAll = true;
+        clearBuffer();
+        bufferComplete = true;
         phase = Phase.LOADING;
     }
 
-    private void holdBack(Change change) {
+    private void buffer(Change change) {
         byte[] value = change.value();
         long bytes = change.key().length() + (value == null ? 0L : value.length);
-        heldBackBytes += bytes;
+        bufferedBytes += bytes;
         if (memory.addLoading(bytes)) {
-            heldBack.add(change);
+            buffered.add(change);
         } else {
-            dropHeldBack();
-            heldBackAll = false;
+            clearBuffer();
+            bufferComplete = false;
         }
     }
 
-    private void dropHeldBack() {
-        heldBack.clear();
-        memory.addLoading(-heldBackBytes);
-        heldBackBytes = 0;
+    private void clearBuffer() {
+        buffered.clear();
+        memory.addLoading(-bufferedBytes);
+        bufferedBytes = 0;
     }
 
     /**
@@ -135,9 +136,9 @@ final class CacheCore {
      * @return false if the buffer overflowed or events are missing, in which case the caller must relist
      */
     boolean install(CacheLoader.Loaded loaded, long complete) {
-        if (phase != Phase.LOADING || !heldBackAll) {
+        if (phase != Phase.LOADING || !bufferComplete) {
             phase = Phase.EMPTY;
-            dropHeldBack();
+            clearBuffer();
             return false;
         }
         phase = Phase.READY;
@@ -152,8 +153,8 @@ final class CacheCore {
         topics.begin(history.nextSequence());
         inBatch = true;
         replay(loaded.changes(), loaded.revision());
-        replay(heldBack, loaded.complete());
-        dropHeldBack();
+        replay(buffered, loaded.complete());
+        clearBuffer();
         publish(Math.max(complete, loaded.complete()));
         wake();
         topics.wakeAll();
@@ -180,7 +181,7 @@ final class CacheCore {
     /** Invalidates the cache after events were missed. Reads are not served until it has been reinitialized. */
     void lost() {
         phase = Phase.EMPTY;
-        dropHeldBack();
+        clearBuffer();
         inBatch = false;
         batch.clear();
         topics.discard();
@@ -202,8 +203,8 @@ final class CacheCore {
     /** Processes a store event. Returns whether it is the first event of the current batch for this resource. */
     boolean receive(Change change) {
         if (phase == Phase.LOADING) {
-            if (heldBackAll) {
-                holdBack(change);
+            if (bufferComplete) {
+                buffer(change);
             }
             return false;
         }
@@ -274,6 +275,6 @@ final class CacheCore {
     void trim(long compactedRevision) {
         history.trim(seconds());
         topics.trim();
-        history.forgetCheckpoints(compactedRevision);
+        history.dropCheckpoints(compactedRevision);
     }
 }

@@ -28,7 +28,7 @@ final class CacheCursor implements WatchCursor {
 
     private @Nullable Topic topic;
     /** The {@link Fingerprint} bits that every event for this watch contains. */
-    private long wanted;
+    private long fingerprint;
     private @Nullable Iterator<CachedObject> initial;
     private boolean initialEndDue;
     /** The resource version at which the watch starts; older events and bookmarks are not sent. */
@@ -49,7 +49,7 @@ final class CacheCursor implements WatchCursor {
     /** Subscribes the watch to notifications. Called before {@link #start}, so that no event is missed in between. */
     void subscribe() {
         topic = core.topics().subscribe(this, core.topics().keyFor(filter));
-        wanted = core.topics().fingerprintOf(filter);
+        fingerprint = core.topics().fingerprintOf(filter);
     }
 
     /**
@@ -143,14 +143,14 @@ final class CacheCursor implements WatchCursor {
         while (position < state.sequence()) {
             long sequence = topic == null
                     ? position + 1
-                    : core.history().skipOthers(topic.next(position), state.sequence(), wanted);
+                    : core.history().skipOthers(topic.next(position), state.sequence(), fingerprint);
             if (sequence > state.sequence()) {
                 position = state.sequence();
                 return null;
             }
             CacheEvent event = core.history().at(sequence);
             if (event == null) {
-                core.fellBehind();
+                core.countTerminatedWatcher();
                 return tooOld();
             }
             position = sequence;
@@ -173,7 +173,7 @@ final class CacheCursor implements WatchCursor {
             return new Event(was ? EventType.MODIFIED : EventType.ADDED, after, event.revision(), false, null);
         }
         return was
-                ? new Event(EventType.DELETED, event.gone(core.indexer()), event.revision(), false, null)
+                ? new Event(EventType.DELETED, event.deletedObject(core.indexer()), event.revision(), false, null)
                 : null;
     }
 

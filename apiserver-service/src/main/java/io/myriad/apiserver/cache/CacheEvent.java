@@ -12,8 +12,8 @@ final class CacheEvent {
     private final @Nullable CachedObject before;
     private final @Nullable CachedObject after;
     private final int seconds;
-    /** Lazily computed by {@link #gone}; several watches may compute it concurrently. */
-    private @Nullable CachedObject gone;
+    /** Lazily computed by {@link #deletedObject}; several watches may compute it concurrently. */
+    private @Nullable CachedObject deletedObject;
 
     /**
      * @param sequence the sequence number in the event history
@@ -72,8 +72,8 @@ final class CacheEvent {
     }
 
     /** Returns the previous object with the event's resource version, as sent in a DELETED watch event. */
-    CachedObject gone(Indexer indexer) {
-        CachedObject made = gone;
+    CachedObject deletedObject(Indexer indexer) {
+        CachedObject made = deletedObject;
         if (made == null) {
             CachedObject last = before;
             if (last == null) {
@@ -81,7 +81,7 @@ final class CacheEvent {
             }
             made = new CachedObject(last.namespace(), last.name(),
                     indexer.withResourceVersion(last.bytes(), revision), revision);
-            gone = made;
+            deletedObject = made;
         }
         return made;
     }

@@ -57,7 +57,7 @@ final class CacheLoader {
             if (since != null && (defined || !since.changes().isEmpty())) {
                 return new Loaded(objects, past, since.changes(), since.complete());
             }
-        } catch (CompactedException tooFar) {
+        } catch (CompactedException e) {
             // Another client has compacted the store further: list at the current revision.
         }
         return load(ObjectTree.EMPTY);

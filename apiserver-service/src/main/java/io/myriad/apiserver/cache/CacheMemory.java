@@ -18,22 +18,22 @@ import io.myriad.apiserver.storage.StorageStatus;
  * updates that do not grow an object, are always accepted. Thread-safe.
  */
 final class CacheMemory {
-    private static final Logger LOG = LoggerFactory.getLogger(CacheMemory.class);
+    private static final Logger log = LoggerFactory.getLogger(CacheMemory.class);
     /** Approximate overhead per object: the object header, its name, and its entries in the tree and the indexes. */
     private static final int OBJECT_BYTES = 250;
     /** Growth that is always allowed, because a graceful deletion has to add a deletionTimestamp and finalizers. */
-    private static final int MARK_BYTES = 1 << 10;
+    private static final int FREE_GROWTH_BYTES = 1 << 10;
     /** Recovery from a full cache is logged once usage falls below this percentage of the limit. */
-    private static final int ROOM_PERCENT = 95;
+    private static final int RECOVERED_PERCENT = 95;
 
     private final long objectLimit;
     private final long historyLimit;
     private final long loadingLimit;
     private final AtomicLong objects = new AtomicLong();
-    private final AtomicLong arriving = new AtomicLong();
+    private final AtomicLong reserved = new AtomicLong();
     private final AtomicLong history = new AtomicLong();
     private final AtomicLong loading = new AtomicLong();
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private volatile boolean full;
 
     /**
@@ -52,7 +52,7 @@ final class CacheMemory {
         gauge(metrics, "objects", objects);
         gauge(metrics, "history", history);
         gauge(metrics, "loading", loading);
-        FunctionCounter.builder("myriad_cache_refused_writes", refused, LongAdder::sum).register(metrics);
+        FunctionCounter.builder("myriad_cache_refused_writes", rejected, LongAdder::sum).register(metrics);
     }
 
     private static void gauge(MeterRegistry metrics, String part, AtomicLong bytes) {
@@ -67,9 +67,9 @@ final class CacheMemory {
 
     /** Adds to the memory used by current objects; {@code bytes} may be negative. */
     void addObjects(long bytes) {
-        if (objects.addAndGet(bytes) < objectLimit / 100 * ROOM_PERCENT && full) {
+        if (objects.addAndGet(bytes) < objectLimit / 100 * RECOVERED_PERCENT && full) {
             full = false;
-            LOG.info("Object memory is below its limit again, accepting writes");
+            log.info("Object memory is below its limit again, accepting writes");
         }
     }
 
@@ -101,28 +101,28 @@ final class CacheMemory {
     /** Reserves memory for the growth of an object that is about to be updated. */
     long admit(CachedObject replaced, byte[] stored) {
         long growth = (long) stored.length - replaced.bytes().length;
-        return growth <= MARK_BYTES ? 0 : admit(growth);
+        return growth <= FREE_GROWTH_BYTES ? 0 : admit(growth);
     }
 
     private long admit(long bytes) {
-        long used = objects.get() + arriving.addAndGet(bytes);
+        long used = objects.get() + reserved.addAndGet(bytes);
         if (used <= objectLimit) {
             return bytes;
         }
-        arriving.addAndGet(-bytes);
-        refused.increment();
+        reserved.addAndGet(-bytes);
+        rejected.increment();
         if (!full) {
             full = true;
-            LOG.warn("Objects use {} MiB of memory, limit {} MiB: rejecting writes that add data", used >> 20,
+            log.warn("Objects use {} MiB of memory, limit {} MiB: rejecting writes that add data", used >> 20,
                     objectLimit >> 20);
         }
         throw StorageStatus
-                .noRoom("objects use " + (used - bytes >> 20) + " MiB of the API server's memory, limit "
+                .insufficientStorage("objects use " + (used - bytes >> 20) + " MiB of the API server's memory, limit "
                         + (objectLimit >> 20) + " MiB: delete objects or increase the API server's heap");
     }
 
     /** Releases a reservation after the write has completed or failed. */
     void arrived(long admitted) {
-        arriving.addAndGet(-admitted);
+        reserved.addAndGet(-admitted);
     }
 }

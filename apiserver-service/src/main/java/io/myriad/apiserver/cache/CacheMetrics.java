@@ -24,7 +24,7 @@ final class CacheMetrics {
     private static final double[] STORE_SECONDS = {0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4,
             5, 6, 8, 10, 15, 20, 30, 45, 60};
     private static final double[] WAIT_SECONDS = {0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3};
-    private static final double[] FILL_SECONDS = {0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 180, 600};
+    private static final double[] INITIALIZATION_SECONDS = {0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 180, 600};
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -55,7 +55,7 @@ final class CacheMetrics {
         this.initializations = registry.counter("apiserver_watch_cache_initializations", tags);
         this.initializationErrors = registry.counter("apiserver_watch_cache_initialization_errors", tags);
         this.decodeErrors = registry.counter("apiserver_storage_decode_errors", tags);
-        this.initialization = timer("apiserver_watch_cache_initialization_duration", tags, FILL_SECONDS);
+        this.initialization = timer("apiserver_watch_cache_initialization_duration", tags, INITIALIZATION_SECONDS);
         this.readWait = timer("apiserver_watch_cache_read_wait", tags, WAIT_SECONDS);
         this.listed = registry.summary("apiserver_cache_list_returned_objects", tags);
     }

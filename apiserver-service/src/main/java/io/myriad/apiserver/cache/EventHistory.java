@@ -56,7 +56,7 @@ final class EventHistory {
     /** The sequence number of the oldest event; {@link #last} + 1 if the history is empty. */
     private volatile long first = 1;
     /** The revision of the last evicted event, which is the oldest revision that a watch can start from. */
-    private volatile long forgotten;
+    private volatile long evictedRevision;
     /** The sequence number of the newest event. Writer thread only: readers take it from their snapshot. */
     private long last;
     private long retainedBytes;
@@ -79,7 +79,7 @@ final class EventHistory {
                     && event.seconds() - oldest().seconds() < limits.historyMillis() / 1_000) {
                 resize(ring.capacity() * 2);
             } else {
-                forgetOldest();
+                evictOldest();
             }
         }
         ring.put(event, fingerprint);
@@ -100,7 +100,7 @@ final class EventHistory {
     /** Evicts the oldest events until the history retains at most {@code bytes}. */
     void shrink(long bytes) {
         while (retainedBytes > bytes && last >= first) {
-            forgetOldest();
+            evictOldest();
         }
     }
 
@@ -108,7 +108,7 @@ final class EventHistory {
     void trim(int nowSeconds) {
         while (last - first + 1 > limits.historyMin()
                 && nowSeconds - oldest().seconds() > limits.historyMillis() / 1_000) {
-            forgetOldest();
+            evictOldest();
         }
         while (ring.capacity() / 2 >= Integer.highestOneBit(limits.historyMin())
                 && last - first + 1 < ring.capacity() / 4) {
@@ -118,7 +118,7 @@ final class EventHistory {
 
     /** Discards all events after the cache was reinitialized at {@code revision}. */
     void clear(long revision) {
-        forgotten = revision;
+        evictedRevision = revision;
         first = last + 1;
         retain(-retainedBytes);
         checkpoints.clear();
@@ -133,9 +133,9 @@ final class EventHistory {
         return event;
     }
 
-    private void forgetOldest() {
+    private void evictOldest() {
         CacheEvent event = oldest();
-        forgotten = event.revision();
+        evictedRevision = event.revision();
         retain(-event.retainedBytes());
         ring.events.setRelease(ring.slot(first), null);
         first = event.sequence() + 1;
@@ -181,7 +181,7 @@ final class EventHistory {
 
     /** The oldest revision that a watch may start from. */
     long oldestRevision() {
-        return forgotten;
+        return evictedRevision;
     }
 
     int size() {
@@ -200,7 +200,7 @@ final class EventHistory {
      */
     long firstAfter(long revision, long to) {
         long low = first;
-        if (revision < forgotten) {
+        if (revision < evictedRevision) {
             return 0;
         }
         long high = to + 1;
@@ -214,7 +214,7 @@ final class EventHistory {
                 high = middle;
             }
         }
-        return revision < forgotten ? 0 : low;
+        return revision < evictedRevision ? 0 : low;
     }
 
     /** Periodically retains a snapshot, to serve lists at older resource versions. */
@@ -226,7 +226,7 @@ final class EventHistory {
     }
 
     /** Discards the checkpoints that are only needed for snapshots older than {@code revision}. */
-    void forgetCheckpoints(long revision) {
+    void dropCheckpoints(long revision) {
         Map.Entry<Long, CacheState> floor = checkpoints.floorEntry(revision);
         if (floor != null) {
             checkpoints.headMap(floor.getKey(), false).clear();

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param pastRevisions the maximum number of past revisions to load, for watches that resume from another API server
  */
 record Filling(Duration deferral, int pastRevisions) {
-    private static final Filling USUAL = new Filling(Duration.ZERO, Integer.MAX_VALUE);
+    private static final Filling DEFAULT = new Filling(Duration.ZERO, Integer.MAX_VALUE);
     /**
      * Events are rarely read but can outnumber all other objects, so startup does not wait for them. They are still
      * cached, because the cache enforces the memory limit.
@@ -27,7 +27,7 @@ record Filling(Duration deferral, int pastRevisions) {
         return switch (groupResource) {
             case "events" -> EVENTS;
             case "leases.coordination.k8s.io" -> LEASES;
-            default -> USUAL;
+            default -> DEFAULT;
         };
     }
 }

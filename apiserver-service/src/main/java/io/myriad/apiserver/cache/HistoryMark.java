@@ -41,7 +41,7 @@ record HistoryMark(long head, @Nullable Change put) {
         try {
             List<KeyValue> found = store.range(put.key(), put.key() + '\0', put.revision(), 1).items();
             return !found.isEmpty() && isWritten(found.getFirst(), put);
-        } catch (CompactedException compacted) {
+        } catch (CompactedException e) {
             return false;
         }
     }

@@ -19,7 +19,7 @@ import io.myriad.apiserver.storage.KeyValueStore.Change;
 /** Reads the changes to a key range between two revisions, with a temporary watch that starts at the older one. */
 final class PastChanges implements KeyValueStore.Listener {
     private static final long PROGRESS_MILLIS = 20;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The changes that were read.
@@ -62,21 +62,21 @@ final class PastChanges implements KeyValueStore.Listener {
     private static void submit(Executor thread, Runnable task) {
         try {
             thread.execute(task);
-        } catch (RejectedExecutionException closed) {
+        } catch (RejectedExecutionException e) {
             // The watch is closed, so late events can be dropped.
         }
     }
 
     private @Nullable Read await(KeyValueStore.Watch watch) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (System.nanoTime() < deadline) {
             try {
                 return end.get(PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException notYet) {
+            } catch (TimeoutException e) {
                 // etcd ignores progress requests until the watcher is synced, so repeat the request.
                 watch.requestProgress();
-            } catch (ExecutionException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException(e);
             }
         }
         return null;

@@ -17,12 +17,12 @@ final class Topic {
     static final int LOG_LENGTH = 64;
 
     /** The attribute by which a topic selects objects. */
-    enum Aspect {
+    enum Attribute {
         NAMESPACE, NAME, OBJECT, FIELD
     }
 
     /** Identifies a topic by attribute and value. The value is {@code namespace/name} for a single object. */
-    record Key(Aspect aspect, String value) {}
+    record Key(Attribute attribute, String value) {}
 
     /**
      * @param coveredFrom the sequence number from which {@code sequences} contains every event of the topic

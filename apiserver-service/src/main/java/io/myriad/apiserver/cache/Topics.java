@@ -26,7 +26,7 @@ final class Topics {
     private final @Nullable String field;
     private final CopyOnWriteArrayList<CacheCursor> unselective = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<Topic.Key, Topic> registry = new ConcurrentHashMap<>();
-    private final ConcurrentLinkedQueue<Topic> news = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Topic> added = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<Topic> abandoned = new ConcurrentLinkedQueue<>();
 
     private final Map<String, Topic> byNamespace = new HashMap<>();
@@ -48,15 +48,15 @@ final class Topics {
     Topic.@Nullable Key keyFor(SelectionFilter filter) {
         String value = field == null ? null : filter.requiredValue(field);
         if (value != null) {
-            return new Topic.Key(Topic.Aspect.FIELD, value);
+            return new Topic.Key(Topic.Attribute.FIELD, value);
         }
         String name = filter.name();
         if (name != null) {
             return filter.namespace().isEmpty()
-                    ? new Topic.Key(Topic.Aspect.NAME, name)
-                    : new Topic.Key(Topic.Aspect.OBJECT, filter.namespace() + "/" + name);
+                    ? new Topic.Key(Topic.Attribute.NAME, name)
+                    : new Topic.Key(Topic.Attribute.OBJECT, filter.namespace() + "/" + name);
         }
-        return filter.namespace().isEmpty() ? null : new Topic.Key(Topic.Aspect.NAMESPACE, filter.namespace());
+        return filter.namespace().isEmpty() ? null : new Topic.Key(Topic.Attribute.NAMESPACE, filter.namespace());
     }
 
     /** Returns the {@link Fingerprint} bits that every event matching a selection contains. */
@@ -79,7 +79,7 @@ final class Topics {
             Topic topic = existing;
             if (topic == null) {
                 topic = new Topic(key);
-                news.add(topic);
+                added.add(topic);
             }
             topic.cursors().add(cursor);
             return topic;
@@ -108,7 +108,7 @@ final class Topics {
         while ((topic = abandoned.poll()) != null) {
             registry.computeIfPresent(topic.key(), (key, registered) -> {
                 if (registered.cursors().isEmpty()) {
-                    news.add(registered);
+                    added.add(registered);
                     return null;
                 }
                 return registered;
@@ -119,13 +119,13 @@ final class Topics {
     /** Starts a batch whose first event has this sequence number. Writer only. */
     void begin(long nextSequence) {
         Topic topic;
-        while ((topic = news.poll()) != null) {
+        while ((topic = added.poll()) != null) {
             adopt(topic, nextSequence);
         }
     }
 
     private void adopt(Topic topic, long nextSequence) {
-        Map<String, Topic> map = switch (topic.key().aspect()) {
+        Map<String, Topic> map = switch (topic.key().attribute()) {
             case NAMESPACE -> byNamespace;
             case NAME -> byName;
             case OBJECT -> byObject;
@@ -192,7 +192,7 @@ final class Topics {
         touched.clear();
         wake(unselective);
         Topic topic;
-        while ((topic = news.poll()) != null) {
+        while ((topic = added.poll()) != null) {
             adopt(topic, nextSequence);
             wake(topic.cursors());
         }

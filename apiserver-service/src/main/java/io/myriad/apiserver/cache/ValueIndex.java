@@ -17,7 +17,7 @@ import io.myriad.apiserver.storage.CachedObject;
  */
 final class ValueIndex {
     private final Function<CachedObject, @Nullable String> valueOf;
-    private final ConcurrentHashMap<String, Posting> postings = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, PostingList> postings = new ConcurrentHashMap<>();
     /** The sets while they are being built; null afterwards. */
     private @Nullable Map<String, RoaringBitmap> building = new HashMap<>();
 
@@ -37,7 +37,7 @@ final class ValueIndex {
         if (building != null) {
             building.computeIfAbsent(value, unseen -> new RoaringBitmap()).add(ordinal);
         } else {
-            postings.put(value, postings.getOrDefault(value, Posting.EMPTY).with(ordinal));
+            postings.put(value, postings.getOrDefault(value, PostingList.EMPTY).with(ordinal));
         }
     }
 
@@ -49,7 +49,7 @@ final class ValueIndex {
             }
             return;
         }
-        Posting rest = postings.getOrDefault(value, Posting.EMPTY).without(ordinal);
+        PostingList rest = postings.getOrDefault(value, PostingList.EMPTY).without(ordinal);
         if (rest.cardinality() == 0) {
             postings.remove(value);
         } else {
@@ -64,7 +64,7 @@ final class ValueIndex {
             building = null;
             sets.forEach((value, set) -> {
                 if (!set.isEmpty()) {
-                    postings.put(value, Posting.of(set));
+                    postings.put(value, PostingList.of(set));
                 }
             });
         }
@@ -74,7 +74,7 @@ final class ValueIndex {
     long cardinality(Collection<String> values) {
         long total = 0;
         for (String value : values) {
-            total += postings.getOrDefault(value, Posting.EMPTY).cardinality();
+            total += postings.getOrDefault(value, PostingList.EMPTY).cardinality();
         }
         return total;
     }
@@ -83,7 +83,7 @@ final class ValueIndex {
     RoaringBitmap objects(Collection<String> values) {
         RoaringBitmap set = new RoaringBitmap();
         for (String value : values) {
-            postings.getOrDefault(value, Posting.EMPTY).addTo(set);
+            postings.getOrDefault(value, PostingList.EMPTY).addTo(set);
         }
         return set;
     }

@@ -59,8 +59,8 @@ public sealed interface Endpoint {
         }
         try {
             return new URI(scheme, authority, "/" + String.join("/", segments), null, null);
-        } catch (URISyntaxException impossible) {
-            throw new IllegalArgumentException(impossible);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 }

@@ -65,8 +65,8 @@ public final class HttpsClients {
             if (server.host.matches("[a-zA-Z0-9]([-a-zA-Z0-9.]*[a-zA-Z])?")) {
                 parameters.setServerNames(List.of(new SNIHostName(server.host)));
             }
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException("invalid server name " + server.host, invalid);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid server name " + server.host, e);
         }
         return HttpClient.newBuilder().sslContext(context).sslParameters(parameters)
                 .proxy(HttpClient.Builder.NO_PROXY).version(HttpClient.Version.HTTP_1_1)

@@ -87,7 +87,7 @@ final class ServerNameTrustManager extends X509ExtendedTrustManager {
             return host.chars()
                     .allMatch(c -> Character.digit(c, 16) >= 0 || c == '.' || c == ':' || c == '[' || c == ']')
                     && InetAddress.ofLiteral(host.replaceAll("[\\[\\]]", "")).equals(InetAddress.ofLiteral(value));
-        } catch (IllegalArgumentException notAnAddress) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

@@ -65,7 +65,7 @@ public final class ServiceAddresses {
         if (ready.isEmpty()) {
             throw new IOException("no endpoints available for service \"" + wanted.name() + "\"");
         }
-        List<Ready> real = ready.stream().filter(endpoint -> !simulated.areOn(endpoint.node)).toList();
+        List<Ready> real = ready.stream().filter(endpoint -> !simulated.isSimulated(endpoint.node)).toList();
         if (real.isEmpty()) {
             throw new IOException(SimulatedPods.explanation(ready.getFirst().pod, ready.getFirst().node));
         }
@@ -83,7 +83,7 @@ public final class ServiceAddresses {
         String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         try {
             return real(new InetSocketAddress(InetAddress.ofLiteral(bare), url.getPort() < 0 ? 443 : url.getPort()));
-        } catch (IllegalArgumentException aName) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
     }

@@ -26,7 +26,7 @@ public final class SimulatedPods {
     }
 
     /** Whether a node only simulates its pods. */
-    public static boolean areOn(JsonNode node) {
+    public static boolean isSimulated(JsonNode node) {
         return node.path("status").path("nodeInfo").path("containerRuntimeVersion").asString("").startsWith(RUNTIME);
     }
 
@@ -36,9 +36,9 @@ public final class SimulatedPods {
     }
 
     /** Whether the named node is simulated; false if it does not exist. */
-    public boolean areOn(String nodeName) {
+    public boolean isSimulated(String nodeName) {
         ObjectNode node = nodeName.isEmpty() ? null : lookup.cached(NODES, "", nodeName);
-        return node != null && areOn(node);
+        return node != null && isSimulated(node);
     }
 
     /** Returns an error message if the address belongs to a simulated pod, otherwise null. */
@@ -49,7 +49,7 @@ public final class SimulatedPods {
         }
         for (ObjectNode pod : lookup.select(PODS, "", "status.podIP", address.getHostAddress())) {
             String node = pod.path("spec").path("nodeName").asString("");
-            if (areOn(node)) {
+            if (isSimulated(node)) {
                 return explanation(pod.path("metadata").path("name").asString(""), node);
             }
         }

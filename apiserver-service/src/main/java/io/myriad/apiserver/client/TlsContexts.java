@@ -47,8 +47,8 @@ public final class TlsContexts {
                     ? new TrustManager[]{ServerNameTrustManager.of(server.authorities(), server.host(), seen)}
                     : InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
             return context;
-        } catch (GeneralSecurityException | IllegalArgumentException unusable) {
-            throw new IOException("invalid certificates: " + unusable.getMessage(), unusable);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("invalid certificates: " + e.getMessage(), e);
         }
     }
 }

@@ -31,8 +31,8 @@ public final class ConfigFile {
     public static <T> T decode(String file, byte[] content, Decoder<T> decoder) throws IOException {
         try {
             return decoder.decode(ConfigNode.of(YamlReader.read(content)));
-        } catch (StatusException | IllegalArgumentException invalid) {
-            throw new IOException(file + ": " + oneLine(String.valueOf(invalid.getMessage())), invalid);
+        } catch (StatusException | IllegalArgumentException e) {
+            throw new IOException(file + ": " + oneLine(String.valueOf(e.getMessage())), e);
         }
     }
 

@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A value in a configuration file, with its field path. A mapping is read through {@link #fields}, which rejects unknown
- * fields, and no accessor converts between types. Null is the same as an absent field. All methods report problems as an
- * {@link IllegalArgumentException} that names the field. Errors about types show no value, which may be a key. Immutable.
+ * A value in a configuration file, with its field path. A mapping is read through {@link #fields}, which rejects
+ * unknown fields, and no accessor converts between types. Null is the same as an absent field. All methods report
+ * problems as an {@link IllegalArgumentException} that names the field. Errors about types show no value, which may be
+ * a key. Immutable.
  */
 public final class ConfigNode {
     private final JsonNode value;

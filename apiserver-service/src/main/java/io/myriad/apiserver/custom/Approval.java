@@ -53,7 +53,7 @@ record Approval(State state, String detail) {
             if (link.getScheme() != null && link.getHost() != null) {
                 return new Approval(State.APPROVED, "approved in " + text);
             }
-        } catch (URISyntaxException none) {
+        } catch (URISyntaxException e) {
             // Reported as invalid below.
         }
         return new Approval(State.INVALID, "protected groups must have approval annotation \"" + ANNOTATION

@@ -10,7 +10,7 @@ final class Conditions {
     private Conditions() {}
 
     /** Sets a condition, updating its transition time only if the status changes. Returns whether anything changed. */
-    static boolean set(ObjectNode definition, Naming.Condition wanted, String now) {
+    static boolean set(ObjectNode definition, NameAcceptance.Condition wanted, String now) {
         ObjectNode status = definition.withObjectProperty("status");
         ArrayNode conditions = status.get("conditions") instanceof ArrayNode present
                 ? present
@@ -27,7 +27,7 @@ final class Conditions {
         return true;
     }
 
-    private static boolean change(ObjectNode condition, Naming.Condition wanted, String now) {
+    private static boolean change(ObjectNode condition, NameAcceptance.Condition wanted, String now) {
         boolean turned = !condition.path("status").stringValue("").equals(wanted.status());
         boolean same = !turned && condition.path("reason").stringValue("").equals(wanted.reason())
                 && condition.path("message").stringValue("").equals(wanted.message());

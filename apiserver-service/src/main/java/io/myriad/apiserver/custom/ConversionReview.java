@@ -62,8 +62,8 @@ final class ConversionReview {
         JsonNode review;
         try {
             review = JsonMapper.shared().readTree(body);
-        } catch (JacksonException broken) {
-            throw new Unusable("failed: invalid response: " + broken.getOriginalMessage());
+        } catch (JacksonException e) {
+            throw new Unusable("failed: invalid response: " + e.getOriginalMessage());
         }
         if (!review.path("apiVersion").asString("").equals(GROUP + version)
                 || !review.path("kind").asString("").equals("ConversionReview")) {

@@ -108,7 +108,7 @@ public final class CustomResources implements AutoCloseable {
     private synchronized void changed(Definition definition) {
         definitions.put(definition.name(), definition);
         try {
-            settle(definition);
+            sync(definition);
         } finally {
             // A CRD that cannot be served can still be deleted.
             if (definition.isDeleting() && definition.hasCleanupFinalizer()) {
@@ -129,23 +129,23 @@ public final class CustomResources implements AutoCloseable {
             catalog.deleted(name);
         }
         if (gone != null) {
-            settleOthers(gone);
+            syncConflicting(gone);
         }
     }
 
     /** Resyncs the group's CRDs with naming conflicts, since the changed CRD may have released their names. */
-    private void settleOthers(Definition changed) {
+    private void syncConflicting(Definition changed) {
         for (Definition other : List.copyOf(definitions.values())) {
             boolean waits = other.group().equals(changed.group()) && !other.name().equals(changed.name())
                     && !other.isTrue(Definition.NAMES_ACCEPTED);
             if (waits) {
-                settle(other);
+                sync(other);
             }
         }
     }
 
     /** Syncs a CRD: accepts its names, serves it once it is established, and updates its status. */
-    private void settle(Definition definition) {
+    private void sync(Definition definition) {
         Definition decided = decide(definition);
         if (decided.isTrue(Definition.ESTABLISHED)) {
             serve(decided);
@@ -155,15 +155,15 @@ public final class CustomResources implements AutoCloseable {
             definitions.put(decided.name(), decided);
             try {
                 writer.updateStatus(Definition.RESOURCE, "", decided.object().deepCopy());
-            } catch (StatusException failure) {
+            } catch (StatusException e) {
                 // On a conflict or deletion, the next watch event triggers another sync.
-                if (failure.status().reason() != StatusReason.CONFLICT
-                        && failure.status().reason() != StatusReason.NOT_FOUND) {
-                    throw failure;
+                if (e.status().reason() != StatusReason.CONFLICT
+                        && e.status().reason() != StatusReason.NOT_FOUND) {
+                    throw e;
                 }
             }
             if (namesChanged) {
-                settleOthers(decided);
+                syncConflicting(decided);
             }
         }
     }
@@ -173,21 +173,21 @@ public final class CustomResources implements AutoCloseable {
         if (definition.isDeleting()) {
             return definition;
         }
-        Naming.Decision decision = Naming.decide(definition, definitions.values());
+        NameAcceptance.Decision decision = NameAcceptance.decide(definition, definitions.values());
         ObjectNode object = definition.object().deepCopy();
         String now = Timestamps.format(clock.instant().truncatedTo(ChronoUnit.SECONDS));
         boolean changed = !decision.acceptedNames().equals(definition.acceptedNames());
         if (changed) {
             object.withObjectProperty("status").set("acceptedNames", decision.acceptedNames());
         }
-        List<Naming.Condition> conditions = new ArrayList<>(decision.conditions());
+        List<NameAcceptance.Condition> conditions = new ArrayList<>(decision.conditions());
         if (Approval.isProtected(definition.group())) {
             Approval approval = Approval.of(definition.object());
-            conditions.add(new Naming.Condition("KubernetesAPIApprovalPolicyConformant",
+            conditions.add(new NameAcceptance.Condition("KubernetesAPIApprovalPolicyConformant",
                     approval.state() == Approval.State.APPROVED ? "True" : "False", approval.state().reason(),
                     approval.detail()));
         }
-        for (Naming.Condition condition : conditions) {
+        for (NameAcceptance.Condition condition : conditions) {
             changed |= Conditions.set(object, condition, now);
         }
         return changed ? new Definition(object) : definition;

@@ -39,8 +39,9 @@ public final class DefinitionHooks implements WriteHooks {
             ArrayNode list = finalizers instanceof ArrayNode present ? present : metadata.putArray("finalizers");
             list.add(Definition.CLEANUP_FINALIZER);
         }
-        Conditions.set(definition, new Naming.Condition(Definition.TERMINATING, "True", "InstanceDeletionPending",
-                "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"),
+        Conditions.set(definition,
+                new NameAcceptance.Condition(Definition.TERMINATING, "True", "InstanceDeletionPending",
+                        "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"),
                 Timestamps.format(clock.instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 }

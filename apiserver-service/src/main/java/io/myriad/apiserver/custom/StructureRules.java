@@ -153,9 +153,9 @@ final class StructureRules {
         if (!pattern.isEmpty()) {
             try {
                 Regex.compile(pattern);
-            } catch (IllegalArgumentException malformed) {
+            } catch (IllegalArgumentException e) {
                 errors.add(FieldError.invalid(path + ".pattern", pattern,
-                        "must be a valid regular expression, but isn't: " + malformed.getMessage()));
+                        "must be a valid regular expression, but isn't: " + e.getMessage()));
             }
         }
     }

@@ -47,7 +47,7 @@ public final class EncryptedStore implements KeyValueStore {
         Providers providers = providers(key);
         try {
             return providers == null ? value : providers.write(value, key);
-        } catch (GeneralSecurityException failure) {
+        } catch (GeneralSecurityException e) {
             throw new StatusException(Status.internal("failed to encrypt " + key));
         }
     }
@@ -57,9 +57,9 @@ public final class EncryptedStore implements KeyValueStore {
         try {
             byte[] value = providers == null ? item.value() : providers.read(item.value(), item.key());
             return value == item.value() ? item : new KeyValue(item.key(), value, item.revision());
-        } catch (GeneralSecurityException failure) {
+        } catch (GeneralSecurityException e) {
             throw new StatusException(Status.internal("failed to decrypt " + item.key() + ": "
-                    + failure.getMessage() + "; check --encryption-provider-config"));
+                    + e.getMessage() + "; check --encryption-provider-config"));
         }
     }
 
@@ -96,7 +96,7 @@ public final class EncryptedStore implements KeyValueStore {
         return store.removeUnreadable(key, value -> {
             try {
                 return readable.test(decrypted(new KeyValue(key, value, 0)).value());
-            } catch (StatusException unreadable) {
+            } catch (StatusException e) {
                 return false;
             }
         }, dryRun);
@@ -151,8 +151,8 @@ public final class EncryptedStore implements KeyValueStore {
         try {
             KeyValue item = decrypted(new KeyValue(change.key(), value, change.revision()));
             return item.value() == value ? change : new Change(change.key(), item.value(), change.revision());
-        } catch (StatusException unreadable) {
-            log.error("{}", unreadable.getMessage());
+        } catch (StatusException e) {
+            log.error("{}", e.getMessage());
             return change;
         }
     }

@@ -23,8 +23,8 @@ import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ConfigNode;
 
 /**
- * Which resources are encrypted, and with which keys: an {@code EncryptionConfiguration} of {@code apiserver.config.k8s.io/v1}.
- * Immutable.
+ * Which resources are encrypted, and with which keys: an {@code EncryptionConfiguration} of
+ * {@code apiserver.config.k8s.io/v1}. Immutable.
  */
 public final class EncryptionConfiguration {
     private static final String ANY = "*";
@@ -39,11 +39,11 @@ public final class EncryptionConfiguration {
             "servicenodeportallocations");
 
     private final Map<String, Providers> byResource;
-    private final List<KmsCipher> plugged;
+    private final List<KmsCipher> kmsCiphers;
 
-    private EncryptionConfiguration(Map<String, Providers> byResource, Collection<KmsCipher> plugged) {
+    private EncryptionConfiguration(Map<String, Providers> byResource, Collection<KmsCipher> kmsCiphers) {
         this.byResource = Map.copyOf(byResource);
-        this.plugged = List.copyOf(plugged);
+        this.kmsCiphers = List.copyOf(kmsCiphers);
     }
 
     /**
@@ -61,15 +61,15 @@ public final class EncryptionConfiguration {
         SecureRandom random = new SecureRandom();
         Map<String, List<Providers.Key>> keys = new LinkedHashMap<>();
         Set<String> pluginNames = new HashSet<>();
-        List<KmsCipher> plugged = new ArrayList<>();
+        List<KmsCipher> kmsCiphers = new ArrayList<>();
         for (ConfigNode item : document.document(TYPES, "resources").at("resources").requiredItems()) {
             ConfigNode.Fields entry = item.fields("resources", "providers");
             List<Providers.Key> own = keys(entry.at("providers"), random, given -> {
                 ConfigNode.Fields kms = given.fields("apiVersion", "name", "cachesize", "endpoint", "timeout");
                 String name = kms.at("name").uniqueText(pluginNames);
                 kms.at("name").require(!name.contains(":"), "must not contain a colon: " + name);
-                plugged.add(new KmsCipher(plugin(kms, plugins), random, System::nanoTime));
-                return new Providers.Key("k8s:enc:kms:v2:" + name + ":", plugged.getLast());
+                kmsCiphers.add(new KmsCipher(plugin(kms, plugins), random, System::nanoTime));
+                return new Providers.Key("k8s:enc:kms:v2:" + name + ":", kmsCiphers.getLast());
             });
             for (String resource : resources(entry.at("resources"))) {
                 // An earlier wildcard entry for the group or for all resources masks this one.
@@ -82,7 +82,7 @@ public final class EncryptionConfiguration {
         }
         Map<String, Providers> byResource = new LinkedHashMap<>();
         keys.forEach((resource, all) -> byResource.put(resource, new Providers(List.copyOf(all))));
-        return new EncryptionConfiguration(byResource, plugged);
+        return new EncryptionConfiguration(byResource, kmsCiphers);
     }
 
     private static String group(String resource) {
@@ -150,8 +150,8 @@ public final class EncryptionConfiguration {
         Duration timeout = kms.at("timeout").isSet() ? timeout(kms.at("timeout")) : DEFAULT_KMS_TIMEOUT;
         try {
             return plugins.at(socket.startsWith("/@") ? socket.substring(1) : socket, timeout);
-        } catch (IllegalArgumentException unusable) {
-            throw endpoint.invalid(String.valueOf(unusable.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw endpoint.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -160,7 +160,7 @@ public final class EncryptionConfiguration {
         long nanos;
         try {
             nanos = GoDuration.parse(text);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             throw given.invalid("must be a duration such as 3s");
         }
         given.require(nanos > 0, "must be positive");
@@ -188,19 +188,19 @@ public final class EncryptionConfiguration {
         String text = secret.requiredText().replace("\r", "").replace("\n", "");
         try {
             return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             throw secret.invalid("must be base64");
         }
     }
 
     /** Whether any provider is a KMS plugin. */
     public boolean hasPlugins() {
-        return !plugged.isEmpty();
+        return !kmsCiphers.isEmpty();
     }
 
     /** Whether all KMS plugins are healthy. */
     public boolean pluginsAreHealthy() {
-        return plugged.stream().allMatch(KmsCipher::isHealthy);
+        return kmsCiphers.stream().allMatch(KmsCipher::isHealthy);
     }
 
     /**

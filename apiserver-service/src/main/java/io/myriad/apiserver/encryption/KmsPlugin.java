@@ -31,8 +31,8 @@ final class KmsPlugin {
         public UnknownFieldSet parse(InputStream stream) {
             try {
                 return UnknownFieldSet.parseFrom(stream);
-            } catch (IOException unreadable) {
-                throw Status.INTERNAL.withDescription("invalid protobuf response").withCause(unreadable)
+            } catch (IOException e) {
+                throw Status.INTERNAL.withDescription("invalid protobuf response").withCause(e)
                         .asRuntimeException();
             }
         }
@@ -104,9 +104,9 @@ final class KmsPlugin {
                             .setFullMethodName("v2.KeyManagementService/" + method).build(),
                     CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
                     request);
-        } catch (StatusRuntimeException failure) {
+        } catch (StatusRuntimeException e) {
             throw new GeneralSecurityException(
-                    "KMS plugin at " + socket + " failed " + method + ": " + failure.getMessage(), failure);
+                    "KMS plugin at " + socket + " failed " + method + ": " + e.getMessage(), e);
         }
     }
 

@@ -57,9 +57,9 @@ record Providers(List<Key> keys) {
             }
             try {
                 return key.cipher.decrypt(stored, key.prefix.length, place.getBytes(StandardCharsets.UTF_8));
-            } catch (GeneralSecurityException otherKey) {
+            } catch (GeneralSecurityException e) {
                 // Try the next key: two keys may share a name during a rotation.
-                why = otherKey;
+                why = e;
             }
         }
         throw why != null ? why : new GeneralSecurityException("no matching key in the encryption configuration");
@@ -77,7 +77,7 @@ record Providers(List<Key> keys) {
                 return first.cipher.isOutdated(stored, first.prefix.length);
             }
             return false;
-        } catch (GeneralSecurityException otherKey) {
+        } catch (GeneralSecurityException e) {
             return true;
         }
     }

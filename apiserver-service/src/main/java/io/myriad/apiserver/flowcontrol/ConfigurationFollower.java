@@ -42,7 +42,7 @@ public final class ConfigurationFollower implements AutoCloseable {
     private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     /** The interval at which seat borrowing between priority levels is adjusted. */
-    private static final long DIVISION_SECONDS = 10;
+    private static final long BORROWING_ADJUSTMENT_SECONDS = 10;
 
     private final FlowControl control;
     private final ObjectLookup lookup;
@@ -76,8 +76,9 @@ public final class ConfigurationFollower implements AutoCloseable {
     public Future<Void> start() {
         informers.forEach(LocalInformer::start);
         thread.start();
-        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "divide seats", control::divideSeats), DIVISION_SECONDS,
-                DIVISION_SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "divide seats", control::divideSeats),
+                BORROWING_ADJUSTMENT_SECONDS,
+                BORROWING_ADJUSTMENT_SECONDS, TimeUnit.SECONDS);
         return configured;
     }
 
@@ -91,7 +92,7 @@ public final class ConfigurationFollower implements AutoCloseable {
                     TimeUnit.NANOSECONDS.sleep(RETRY_PAUSE.toNanos());
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             log.debug("FlowSchemas are not followed any more");
         }
     }
@@ -117,8 +118,8 @@ public final class ConfigurationFollower implements AutoCloseable {
         String level = schema.path("spec").path("priorityLevelConfiguration").path("name").asString("");
         ObjectNode wanted = condition(level, levels.contains(level));
         // Confirm with a live read: the cached list may predate this server's last write.
-        if (!isSaid(wanted, schema)
-                && !isSaid(wanted, lookup.current(SCHEMAS, "", FlowConfiguration.name(schema)))) {
+        if (!hasCondition(wanted, schema)
+                && !hasCondition(wanted, lookup.current(SCHEMAS, "", FlowConfiguration.name(schema)))) {
             apply(FlowConfiguration.name(schema), wanted);
         }
     }
@@ -130,7 +131,7 @@ public final class ConfigurationFollower implements AutoCloseable {
                         + "\" " + (found ? "and it exists" : "but there is no such object"));
     }
 
-    private static boolean isSaid(ObjectNode wanted, @Nullable ObjectNode schema) {
+    private static boolean hasCondition(ObjectNode wanted, @Nullable ObjectNode schema) {
         return schema != null
                 && schema.path("status").path("conditions").valueStream().anyMatch(condition -> wanted.propertyStream()
                         .allMatch(field -> field.getValue().equals(condition.path(field.getKey()))));
@@ -145,9 +146,9 @@ public final class ConfigurationFollower implements AutoCloseable {
         object.putObject("status").putArray("conditions").add(condition);
         try {
             writer.applyStatus(SCHEMAS, object, MANAGER);
-        } catch (StatusException failure) {
-            if (failure.status().reason() != StatusReason.NOT_FOUND) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
             }
         }
     }

@@ -65,11 +65,11 @@ public final class DefaultObjects implements AutoCloseable {
         String name = FlowConfiguration.name(wanted);
         ObjectNode current = lookup.cached(resource, "", name);
         if (current == null) {
-            unless(StatusReason.ALREADY_EXISTS, () -> writer.create(resource, "", wanted));
+            ignoring(StatusReason.ALREADY_EXISTS, () -> writer.create(resource, "", wanted));
             return;
         }
         JsonNode annotation = current.path("metadata").path("annotations").path(AUTO_UPDATE);
-        boolean updated = FlowConfiguration.MANDATORY.contains(name) || isUpdated(current);
+        boolean updated = FlowConfiguration.MANDATORY.contains(name) || isAutoUpdated(current);
         ObjectNode spec = (ObjectNode) wanted.path("spec");
         if (current.path("spec").path("exempt").isObject()) {
             spec.set("exempt", current.path("spec").path("exempt")); // the only part of a mandatory object that users may change
@@ -83,11 +83,11 @@ public final class DefaultObjects implements AutoCloseable {
         }
         current.withObjectProperty("metadata").withObjectProperty("annotations").put(AUTO_UPDATE,
                 Boolean.toString(updated));
-        unless(StatusReason.CONFLICT, () -> writer.update(resource, "", current));
+        ignoring(StatusReason.CONFLICT, () -> writer.update(resource, "", current));
     }
 
     /** Whether the spec is auto-updated. Without a valid annotation, it is if the object was never modified. */
-    private static boolean isUpdated(ObjectNode object) {
+    private static boolean isAutoUpdated(ObjectNode object) {
         String annotation = object.path("metadata").path("annotations").path(AUTO_UPDATE).asString("");
         return TRUE.contains(annotation)
                 || !FALSE.contains(annotation) && object.path("metadata").path("generation").asLong(0) == 1;
@@ -100,18 +100,18 @@ public final class DefaultObjects implements AutoCloseable {
             if (!names.contains(name) && TRUE
                     .contains(object.path("metadata").path("annotations").path(AUTO_UPDATE).asString(""))) {
                 Isolated.run(log, "delete " + resource.resource() + " " + name,
-                        () -> unless(StatusReason.NOT_FOUND, () -> writer.delete(resource, "", name)));
+                        () -> ignoring(StatusReason.NOT_FOUND, () -> writer.delete(resource, "", name)));
             }
         }
     }
 
     /** Runs a write and ignores one error reason, since another API server may make the same write concurrently. */
-    private static void unless(StatusReason harmless, Runnable write) {
+    private static void ignoring(StatusReason harmless, Runnable write) {
         try {
             write.run();
-        } catch (StatusException failure) {
-            if (failure.status().reason() != harmless) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != harmless) {
+                throw e;
             }
         }
     }

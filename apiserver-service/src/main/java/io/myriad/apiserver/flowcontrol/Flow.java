@@ -24,7 +24,8 @@ public final class Flow {
     }
 
     /** The configuration and runtime state of a priority level. */
-    record Level(PriorityLevelConfiguration configuration, PriorityLevel places, LevelSeats seats, RetryDelay delay) {}
+    record Level(PriorityLevelConfiguration configuration, PriorityLevel queueSet, LevelSeats seats,
+            RetryDelay delay) {}
 
     /** The seats that a request occupies or is queued for, until it is closed. */
     public final class Seats implements AutoCloseable {
@@ -34,36 +35,34 @@ public final class Flow {
         private Seats(PriorityLevel.Ticket ticket, int count) {
             this.ticket = ticket;
             this.count = count;
-            if (!ticket.waits()) {
+            if (!ticket.isQueued()) {
                 begin();
             }
         }
 
         /** Whether the request has to {@link #await wait}. */
-        public boolean waits() {
-            return ticket.waits();
-        }
+        public boolean isQueued() { return ticket.isQueued(); }
 
         /**
          * Waits until the request is dispatched.
          *
-         * @param patience the maximum wait; zero if the request cannot be allowed to wait
+         * @param timeout the maximum wait; zero if the request cannot be allowed to wait
          * @return false if the request is rejected, in which case it holds no seats
          */
-        public boolean await(Duration patience) {
-            if (!ticket.waits()) {
+        public boolean await(Duration timeout) {
+            if (!ticket.isQueued()) {
                 return true;
             }
             metrics.waiting.incrementAndGet();
             metrics.waitingSeats.addAndGet(count);
-            boolean seated = ticket.await(patience.toNanos());
+            boolean seated = ticket.await(timeout.toNanos());
             metrics.waiting.decrementAndGet();
             metrics.waitingSeats.addAndGet(-count);
             if (seated) {
                 begin();
             } else {
-                metrics.waitedInVain.record(patience);
-                (patience.isZero() ? metrics.queueFull : metrics.timedOut).increment();
+                metrics.waitedAndRejected.record(timeout);
+                (timeout.isZero() ? metrics.queueFull : metrics.timedOut).increment();
             }
             return seated;
         }
@@ -78,7 +77,7 @@ public final class Flow {
         /** Releases the seats. Idempotent. */
         @Override
         public void close() {
-            long nanos = level.places.leave(ticket);
+            long nanos = level.queueSet.finishRequest(ticket);
             if (nanos >= 0) {
                 metrics.executing.decrementAndGet();
                 metrics.executingSeats.addAndGet(-count);
@@ -109,13 +108,13 @@ public final class Flow {
      * Whether these requests are served even under overload: exempt requests, and leader election requests, which are
      * few and whose failure would add load.
      */
-    public boolean isVital() {
+    public boolean bypassesLoadShedding() {
         return level.configuration.exempt() || level.configuration.name().equals(LEADER_ELECTION);
     }
 
     /** Returns the maximum seats for one request, so that expensive requests do not block all others. */
-    public int widest() {
-        return level.seats.widest();
+    public int maxSeats() {
+        return level.seats.maxSeats();
     }
 
     /**
@@ -124,8 +123,9 @@ public final class Flow {
      * @param seats the work estimate in seats
      * @return null if the request is rejected
      */
-    public @Nullable Seats take(Attributes request, int seats) {
-        PriorityLevel.Ticket ticket = level.places.enter(hash(salt, schema.flow(request)), seats, schema, request);
+    public @Nullable Seats acquire(Attributes request, int seats) {
+        PriorityLevel.Ticket ticket = level.queueSet.startRequest(hash(salt, schema.distinguisher(request)), seats,
+                schema, request);
         if (ticket == null) {
             (level.configuration.queuing() == null ? metrics.concurrencyLimit : metrics.queueFull).increment();
             return null;

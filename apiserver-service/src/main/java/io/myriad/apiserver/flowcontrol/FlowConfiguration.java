@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.authorization.AuthorizerChain;
 import io.myriad.apiserver.bootstrap.Bootstrap;
-import io.myriad.apiserver.flowcontrol.FlowSchema.PathRule;
+import io.myriad.apiserver.flowcontrol.FlowSchema.NonResourceRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.ResourceRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.Rule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.Subject;
@@ -86,8 +86,10 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
     }
 
     private static FlowSchema schema(String name, String group, List<String> verbs) {
-        return new FlowSchema(name, "", 1, name, FlowSchema.Flows.ONE, List.of(new Rule(List.of(Subject.group(group)),
-                List.of(new ResourceRule(verbs, ANY, ANY, true, ANY)), List.of(new PathRule(verbs, ANY)))));
+        return new FlowSchema(name, "", 1, name, FlowSchema.DistinguisherMethod.ONE,
+                List.of(new Rule(List.of(Subject.group(group)),
+                        List.of(new ResourceRule(verbs, ANY, ANY, true, ANY)),
+                        List.of(new NonResourceRule(verbs, ANY)))));
     }
 
     private static PriorityLevelConfiguration level(String name, int seats) {

@@ -116,9 +116,9 @@ public final class FlowControl {
         Level level = known == null
                 ? new Level(configuration, new PriorityLevel(nanoTime), new LevelSeats(registry, configuration.name()),
                         new RetryDelay(nanoTime))
-                : new Level(configuration, known.places(), known.seats(), known.delay());
+                : new Level(configuration, known.queueSet(), known.seats(), known.delay());
         Queuing queuing = configuration.queuing();
-        level.places().configure(configuration);
+        level.queueSet().configure(configuration);
         level.seats().configure(LevelSeats.Bounds.of(configuration, seats, shares),
                 queuing == null ? 0 : queuing.handSize());
         return level;
@@ -133,7 +133,7 @@ public final class FlowControl {
         List<Level> limited = new ArrayList<>();
         for (Level level : levels.values()) {
             LevelSeats wants = level.seats();
-            wants.wanted(level.places().demand());
+            wants.recordDemand(level.queueSet().demand());
             all += wants.bounds().nominal();
             if (level.configuration().exempt()) {
                 int used = Math.max(wants.bounds().min(), wants.highest());
@@ -142,7 +142,7 @@ public final class FlowControl {
             } else {
                 limited.add(level);
                 min += wants.bounds().min();
-                kept += wants.kept();
+                kept += wants.retainedSeats();
             }
         }
         int left = all - exempt;
@@ -152,7 +152,7 @@ public final class FlowControl {
             fairFraction = 0;
             for (Level level : limited) {
                 int lowest = level.seats().bounds().min();
-                assign(level, lowest + (int) Math.round((level.seats().kept() - lowest) * part));
+                assign(level, lowest + (int) Math.round((level.seats().retainedSeats() - lowest) * part));
             }
             return;
         }
@@ -166,6 +166,6 @@ public final class FlowControl {
 
     private static void assign(Level level, int seats) {
         level.seats().current(seats);
-        level.places().limit(seats);
+        level.queueSet().limit(seats);
     }
 }

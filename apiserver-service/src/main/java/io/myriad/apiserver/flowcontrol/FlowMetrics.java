@@ -36,7 +36,7 @@ final class FlowMetrics {
     final Counter timedOut;
     final Timer served;
     final Timer waited;
-    final Timer waitedInVain;
+    final Timer waitedAndRejected;
 
     FlowMetrics(MeterRegistry registry, String level, String schema) {
         this.registry = registry;
@@ -51,7 +51,7 @@ final class FlowMetrics {
         this.timedOut = counter("rejected_requests_total", tags.and("reason", "time-out"));
         this.served = timer("request_execution_seconds", tags);
         this.waited = timer("request_wait_duration_seconds", tags.and("execute", "true"));
-        this.waitedInVain = timer("request_wait_duration_seconds", tags.and("execute", "false"));
+        this.waitedAndRejected = timer("request_wait_duration_seconds", tags.and("execute", "false"));
     }
 
     private AtomicInteger gauge(String name, Tags tags) {

@@ -15,10 +15,11 @@ import io.myriad.apiserver.authorization.Authorizer.Attributes;
  * @param uid empty if the schema is not persisted
  * @param precedence the {@code matchingPrecedence}; the first match by precedence and name wins
  * @param level the name of the priority level
- * @param flows the {@code distinguisherMethod}
+ * @param distinguisherMethod the {@code distinguisherMethod}
  * @param rules a request matches if any rule does
  */
-record FlowSchema(String name, String uid, int precedence, String level, Flows flows, List<Rule> rules) {
+record FlowSchema(String name, String uid, int precedence, String level, DistinguisherMethod distinguisherMethod,
+        List<Rule> rules) {
     /** The order in which schemas are tried. */
     static final Comparator<FlowSchema> ORDER = Comparator.comparingInt(FlowSchema::precedence)
             .thenComparing(FlowSchema::name);
@@ -26,7 +27,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
     private static final String ALL = "*";
 
     /** The flow distinguisher method. */
-    enum Flows {
+    enum DistinguisherMethod {
         /** All requests are one flow. */
         ONE,
         /** Each user has a flow. */
@@ -36,7 +37,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
     }
 
     /** Matches a request if one of the subjects and one of the resource or non-resource rules match. */
-    record Rule(List<Subject> subjects, List<ResourceRule> resources, List<PathRule> paths) {}
+    record Rule(List<Subject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {}
 
     /** How the name of a subject is compared. */
     private enum Kind {
@@ -92,7 +93,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
     }
 
     /** A rule for non-resource requests. */
-    record PathRule(List<String> verbs, List<String> paths) {
+    record NonResourceRule(List<String> verbs, List<String> paths) {
         private boolean matches(Attributes request) {
             return has(verbs, request.verb()) && paths.stream().anyMatch(path -> covers(path, request.path()));
         }
@@ -109,9 +110,9 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
         return new FlowSchema(text(object.path("metadata"), "name"), text(object.path("metadata"), "uid"),
                 spec.path("matchingPrecedence").asInt(1000), text(spec.path("priorityLevelConfiguration"), "name"),
                 switch (text(spec.path("distinguisherMethod"), "type")) {
-                    case "ByUser" -> Flows.BY_USER;
-                    case "ByNamespace" -> Flows.BY_NAMESPACE;
-                    default -> Flows.ONE;
+                    case "ByUser" -> DistinguisherMethod.BY_USER;
+                    case "ByNamespace" -> DistinguisherMethod.BY_NAMESPACE;
+                    default -> DistinguisherMethod.ONE;
                 }, spec.path("rules").valueStream().map(FlowSchema::rule).toList());
     }
 
@@ -123,7 +124,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
                                 texts(one, "namespaces")))
                         .toList(),
                 rule.path("nonResourceRules").valueStream()
-                        .map(one -> new PathRule(texts(one, "verbs"), texts(one, "nonResourceURLs"))).toList());
+                        .map(one -> new NonResourceRule(texts(one, "verbs"), texts(one, "nonResourceURLs"))).toList());
     }
 
     private static String text(JsonNode object, String field) {
@@ -173,8 +174,8 @@ record FlowSchema(String name, String uid, int precedence, String level, Flows f
     }
 
     /** Returns the flow distinguisher of a request. */
-    String flow(Attributes request) {
-        return switch (flows) {
+    String distinguisher(Attributes request) {
+        return switch (distinguisherMethod) {
             case ONE -> "";
             case BY_USER -> request.user().name();
             case BY_NAMESPACE -> request.namespace();

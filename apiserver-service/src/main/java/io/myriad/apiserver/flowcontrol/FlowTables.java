@@ -33,7 +33,7 @@ final class FlowTables {
     private final List<Row> levels;
 
     FlowTables(Collection<Level> levels) {
-        this.levels = levels.stream().map(level -> new Row(level.configuration().name(), level.places().snapshot()))
+        this.levels = levels.stream().map(level -> new Row(level.configuration().name(), level.queueSet().snapshot()))
                 .sorted(Comparator.comparing(Row::name)).toList();
     }
 
@@ -77,7 +77,7 @@ final class FlowTables {
             for (PriorityLevel.RequestState one : row.level.requests()) {
                 Attributes request = one.request();
                 List<String> values = new ArrayList<>(List.of(row.name, one.schema().name(), text(one.queue()),
-                        text(one.place()), one.schema().flow(request), time(now.minusNanos(one.ageNanos())),
+                        text(one.place()), one.schema().distinguisher(request), time(now.minusNanos(one.ageNanos())),
                         text(one.seats()), "0", "0s",
                         one.place() >= 0 ? NEVER : time(now.minusNanos(one.servedNanos()))));
                 if (withDetails) {

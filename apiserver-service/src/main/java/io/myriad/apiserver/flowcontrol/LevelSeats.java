@@ -13,7 +13,7 @@ final class LevelSeats {
     /** The smoothing coefficient of the seat demand, which gives a half-life of five minutes. */
     private static final double SMOOTHING = 0.977;
     /** The largest fraction of a queuing level's seats that one request may occupy. */
-    private static final double WIDEST_SHARE = 0.15;
+    private static final double MAX_SEATS_FRACTION = 0.15;
 
     /**
      * The bounds of a level's concurrency limit, in seats.
@@ -42,7 +42,7 @@ final class LevelSeats {
     private volatile SeatDemand.Period demand = new SeatDemand.Period(0, 0, 0);
     private volatile double smoothed;
     private volatile int current;
-    private volatile int widest;
+    private volatile int maxSeats;
 
     LevelSeats(MeterRegistry registry, String level) {
         this.registry = registry;
@@ -65,14 +65,14 @@ final class LevelSeats {
     /** @param handSize the number of queues per flow; 0 if the level does not queue */
     void configure(Bounds configured, int handSize) {
         bounds = configured;
-        widest = handSize == 0
+        maxSeats = handSize == 0
                 ? Integer.MAX_VALUE
                 : (int) Math.max(1,
-                        Math.min(Math.ceil(WIDEST_SHARE * configured.nominal), configured.nominal / handSize));
+                        Math.min(Math.ceil(MAX_SEATS_FRACTION * configured.nominal), configured.nominal / handSize));
     }
 
-    int widest() {
-        return widest;
+    int maxSeats() {
+        return maxSeats;
     }
 
     Bounds bounds() {
@@ -80,7 +80,7 @@ final class LevelSeats {
     }
 
     /** Records the seat demand of the period that just ended. */
-    void wanted(SeatDemand.Period period) {
+    void recordDemand(SeatDemand.Period period) {
         double peak = period.average() + period.deviation();
         demand = period;
         smoothed = Math.max(peak, SMOOTHING * smoothed + (1 - SMOOTHING) * peak);
@@ -89,7 +89,7 @@ final class LevelSeats {
     /**
      * Returns the seats that the level does not lend: its recent peak demand, between its minimum and nominal limits.
      */
-    int kept() {
+    int retainedSeats() {
         return Math.max(bounds.min, Math.min(bounds.nominal, demand.highest()));
     }
 
@@ -98,11 +98,11 @@ final class LevelSeats {
     }
 
     double target() {
-        return Math.max(kept(), smoothed);
+        return Math.max(retainedSeats(), smoothed);
     }
 
     SeatDivision.Claim claim() {
-        return new SeatDivision.Claim(kept(), bounds.max, target());
+        return new SeatDivision.Claim(retainedSeats(), bounds.max, target());
     }
 
     void current(int seats) {

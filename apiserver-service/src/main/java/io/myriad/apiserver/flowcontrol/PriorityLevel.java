@@ -97,7 +97,7 @@ final class PriorityLevel {
         }
 
         /** Whether the request was enqueued rather than dispatched immediately. */
-        boolean waits() {
+        boolean isQueued() {
             return turn != null;
         }
 
@@ -113,17 +113,17 @@ final class PriorityLevel {
         }
 
         /** Waits for the request to be dispatched. Returns false on timeout, which invalidates the ticket. */
-        boolean await(long patienceNanos) {
+        boolean await(long timeoutNanos) {
             if (turn == null) {
                 return true;
             }
             try {
-                return turn.await(patienceNanos, TimeUnit.NANOSECONDS)
-                        || !giveUp(this, patienceNanos == 0 ? Outcome.REJECTED : Outcome.TIMED_OUT);
-            } catch (InterruptedException interrupted) {
+                return turn.await(timeoutNanos, TimeUnit.NANOSECONDS)
+                        || !cancel(this, timeoutNanos == 0 ? Outcome.REJECTED : Outcome.TIMED_OUT);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                if (!giveUp(this, Outcome.CANCELLED)) {
-                    leave(this);
+                if (!cancel(this, Outcome.CANCELLED)) {
+                    finishRequest(this);
                 }
                 return false;
             }
@@ -178,7 +178,7 @@ final class PriorityLevel {
         }
         for (FlowQueue queue : old) {
             if (!queue.waiting.isEmpty()) {
-                queue.waiting.forEach(ticket -> lineUp(ticket, choose(ticket.flow)));
+                queue.waiting.forEach(ticket -> enqueue(ticket, choose(ticket.flow)));
                 queue.waiting.clear();
                 busyQueues -= queue.isIdle() ? 1 : 0;
             }
@@ -199,7 +199,7 @@ final class PriorityLevel {
      * @param schema the flow schema that matched
      * @return null if the request is rejected
      */
-    synchronized @Nullable Ticket enter(long flow, int seats, FlowSchema schema, Attributes request) {
+    synchronized @Nullable Ticket startRequest(long flow, int seats, FlowSchema schema, Attributes request) {
         advance();
         if (exempt || !queuing) {
             if (!exempt && !hasRoom(seats)) {
@@ -222,7 +222,7 @@ final class PriorityLevel {
             return null;
         }
         Ticket ticket = new Ticket(flow, seats, schema, request, true);
-        lineUp(ticket, queue);
+        enqueue(ticket, queue);
         waiting++;
         waitingSeats += seats;
         dispatch();
@@ -234,7 +234,7 @@ final class PriorityLevel {
      *
      * @return its execution time in nanoseconds, or -1 if it holds no seats
      */
-    synchronized long leave(Ticket ticket) {
+    synchronized long finishRequest(Ticket ticket) {
         if (!ticket.seated) {
             return -1;
         }
@@ -256,7 +256,7 @@ final class PriorityLevel {
     }
 
     /** Removes a request from its queue. Returns false if it has already been dispatched. */
-    private synchronized boolean giveUp(Ticket ticket, Outcome why) {
+    private synchronized boolean cancel(Ticket ticket, Outcome why) {
         FlowQueue queue = ticket.queue;
         if (ticket.seated || queue == null) {
             return false;
@@ -264,7 +264,7 @@ final class PriorityLevel {
         advance();
         outcomes[why.ordinal()]++;
         queue.waiting.remove(ticket);
-        leaveQueue(ticket, queue);
+        dequeue(ticket, queue);
         settle(queue);
         dispatch();
         return true;
@@ -325,13 +325,13 @@ final class PriorityLevel {
         ticket.queue = queue;
     }
 
-    private void lineUp(Ticket ticket, FlowQueue queue) {
+    private void enqueue(Ticket ticket, FlowQueue queue) {
         join(ticket, queue);
         queue.waiting.add(ticket);
         queue.waitingSeats += ticket.seats;
     }
 
-    private void leaveQueue(Ticket ticket, FlowQueue queue) {
+    private void dequeue(Ticket ticket, FlowQueue queue) {
         queue.waitingSeats -= ticket.seats;
         waitingSeats -= ticket.seats;
         waiting--;
@@ -384,7 +384,7 @@ final class PriorityLevel {
             }
             lastServed = index;
             queue.waiting.remove();
-            leaveQueue(ticket, queue);
+            dequeue(ticket, queue);
             seat(ticket);
             settle(queue);
         }

@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 final class RetryDelay {
-    private static final int LONGEST_SECONDS = 32;
+    private static final int MAX_SECONDS = 32;
     /** The delay doubles when there are more rejections than this per second of the current delay. */
-    private static final int MANY = 3;
+    private static final int REJECTIONS_TO_DOUBLE = 3;
 
     private final LongSupplier nanoTime;
     private int seconds = 1;
@@ -26,10 +26,10 @@ final class RetryDelay {
     synchronized int reject() {
         long elapsed = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - sinceNanos);
         if (elapsed >= seconds) {
-            if (elapsed >= 2 * LONGEST_SECONDS) {
+            if (elapsed >= 2 * MAX_SECONDS) {
                 seconds = 1;
-            } else if (rejected >= MANY * seconds) {
-                seconds = Math.min(LONGEST_SECONDS, 2 * seconds);
+            } else if (rejected >= REJECTIONS_TO_DOUBLE * seconds) {
+                seconds = Math.min(MAX_SECONDS, 2 * seconds);
             } else if (rejected < seconds) {
                 seconds = Math.max(1, seconds - 1);
             }

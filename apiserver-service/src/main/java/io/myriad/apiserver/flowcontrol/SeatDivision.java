@@ -6,12 +6,12 @@ import java.util.List;
 final class SeatDivision {
     private static final int STEPS = 100;
     /** The minimum target, so that a level without demand still gets a share of the surplus. */
-    private static final double LEAST_TARGET = 0.001;
+    private static final double MIN_TARGET = 0.001;
 
     /** A level's target number of seats, which is at least {@code lower}, and the bounds of its allocation. */
     record Claim(double lower, double upper, double target) {
         double seats(double fraction) {
-            return Math.clamp(fraction * Math.max(target, LEAST_TARGET), lower, upper);
+            return Math.clamp(fraction * Math.max(target, MIN_TARGET), lower, upper);
         }
     }
 
@@ -22,7 +22,7 @@ final class SeatDivision {
      */
     static double fraction(int seats, List<Claim> claims) {
         double low = 0;
-        double high = claims.stream().mapToDouble(claim -> claim.upper / Math.max(claim.target, LEAST_TARGET)).max()
+        double high = claims.stream().mapToDouble(claim -> claim.upper / Math.max(claim.target, MIN_TARGET)).max()
                 .orElse(0);
         for (int i = 0; i < STEPS && low < high; i++) {
             double middle = (low + high) / 2;

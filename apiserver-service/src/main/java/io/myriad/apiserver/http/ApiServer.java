@@ -41,7 +41,7 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
 import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.apiserver.http.encoding.BlocksAhead;
+import io.myriad.apiserver.http.encoding.ParallelEncoder;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.endpoint.ComponentStatuses;
 import io.myriad.apiserver.http.endpoint.ExtensionEndpoint;
@@ -73,7 +73,7 @@ import io.myriad.apiserver.http.proxy.ProxyEndpoint;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
 import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.transport.RejectionCounter;
-import io.myriad.apiserver.http.watch.WatchRegister;
+import io.myriad.apiserver.http.watch.WatchRegistry;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.openapi.CombinedDocument;
 import io.myriad.apiserver.proxy.BackendClient;
@@ -96,12 +96,12 @@ public final class ApiServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ApiServer.class);
     private static final long DRAIN_SECONDS = 10;
     /** An overloaded server closes 1/n of its connections at a time. */
-    private static final int CLOSED_PART = 20;
+    private static final int SHED_DIVISOR = 20;
     /** A request may wait in a queue for 1/n of its timeout, but no longer than a minute. */
-    private static final int WAITING_PART = 4;
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+    private static final int QUEUE_WAIT_DIVISOR = 4;
+    private static final Duration MAX_QUEUE_WAIT = Duration.ofMinutes(1);
     /** The bodies of queued requests may use 1/n of the memory for large requests. */
-    private static final int WAITING_BODIES_PART = 4;
+    private static final int QUEUED_BODIES_DIVISOR = 4;
     private static final Duration LARGE_REQUEST_WAIT = Duration.ofSeconds(15);
 
     /**
@@ -150,7 +150,7 @@ public final class ApiServer implements AutoCloseable {
      * @param issuer the service account issuer's discovery data, or null
      * @param openApi supplies the current OpenAPI documents
      * @param health the health checks
-     * @param storeAnswers whether the store is readable
+     * @param storeHealthy whether the store is readable
      * @param metrics the registry for request metrics
      * @param metricsText renders {@code /metrics}
      * @param backends the client of the proxy
@@ -161,7 +161,7 @@ public final class ApiServer implements AutoCloseable {
     public record Content(Schema schema, ResourceCatalog catalog, Registry registry, ObjectLookup lookup,
             PrinterColumns tables, Reviews reviews, @Nullable TokenRequests tokens, @Nullable Issuer issuer,
             Supplier<ApiDocuments> openApi,
-            HealthChecks health, BooleanSupplier storeAnswers, MeterRegistry metrics, Supplier<String> metricsText,
+            HealthChecks health, BooleanSupplier storeHealthy, MeterRegistry metrics, Supplier<String> metricsText,
             BackendClient backends, KubeletClientConfig kubelets, Supplier<Extensions> extensions,
             ExtensionServers extensionServers) {}
 
@@ -169,15 +169,15 @@ public final class ApiServer implements AutoCloseable {
      * The service account issuer, for OIDC discovery.
      *
      * @param name the issuer, an https URL
-     * @param keysAt the JWKS URI, or empty for this server's
+     * @param jwksUri the JWKS URI, or empty for this server's
      * @param algorithms the signing algorithms
      * @param keys the JWKS as JSON
      */
-    public record Issuer(String name, String keysAt, List<String> algorithms, String keys) {}
+    public record Issuer(String name, String jwksUri, List<String> algorithms, String keys) {}
 
     private final Settings settings;
     private final RequestDeadlines deadlines;
-    private final WatchRegister watches = new WatchRegister();
+    private final WatchRegistry watches = new WatchRegistry();
     private final OverloadGuard overload = new OverloadGuard();
     private final CallHandler handler;
     private final InstantSource clock;
@@ -207,9 +207,9 @@ public final class ApiServer implements AutoCloseable {
         others.add(new FlowPaths(settings.flows(), clock));
         Issuer issuer = content.issuer();
         if (issuer != null) {
-            others.add(new IssuerPaths(issuer.name(), issuer.keysAt().isEmpty()
+            others.add(new IssuerPaths(issuer.name(), issuer.jwksUri().isEmpty()
                     ? "https://" + settings.serverAddress() + IssuerPaths.KEYS
-                    : issuer.keysAt(), issuer.algorithms(), issuer.keys()));
+                    : issuer.jwksUri(), issuer.algorithms(), issuer.keys()));
         }
         NonResourcePaths paths = new NonResourcePaths(new DiscoveryDocuments(content.catalog(), content.extensions()),
                 content.catalog(),
@@ -223,7 +223,7 @@ public final class ApiServer implements AutoCloseable {
                 new ProxyEndpoint(backends, kubelets, new PodRoutes(content.lookup(), kubelets, random)));
         Router router = new Router(content.catalog(), resources, subresources,
                 new VirtualResources(content.catalog()::state, new ReviewEndpoint(content.reviews(), results),
-                        subresources, new ComponentStatuses(content.storeAnswers(), results)),
+                        subresources, new ComponentStatuses(content.storeHealthy(), results)),
                 paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(), backends,
                         new SimulatedMetrics(content.lookup(), clock)));
         RequestHeaderConfig proxy = access.proxy();
@@ -234,11 +234,11 @@ public final class ApiServer implements AutoCloseable {
         ApiFrontend.Guards guards = new ApiFrontend.Guards(access.authenticator(),
                 new ClientCertificates(access.clientAuthorities(), clock), frontProxy, access.impersonation(),
                 new CredentialHeaders(proxy), access.authorizer());
-        long waitingBytes = HeapShare.API_REQUESTS.bytes() / WAITING_BODIES_PART;
-        Duration patience = settings.requestTimeout().dividedBy(WAITING_PART);
+        long waitingBytes = HeapShare.API_REQUESTS.bytes() / QUEUED_BODIES_DIVISOR;
+        Duration patience = settings.requestTimeout().dividedBy(QUEUE_WAIT_DIVISOR);
         RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),
                 new BodyBudget(waitingBytes),
-                patience.compareTo(LONGEST_WAIT) < 0 ? patience : LONGEST_WAIT, overload);
+                patience.compareTo(MAX_QUEUE_WAIT) < 0 ? patience : MAX_QUEUE_WAIT, overload);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         this.handler = new ApiFrontend(guards, limits,
@@ -287,14 +287,14 @@ public final class ApiServer implements AutoCloseable {
     private void overloaded(HttpListener started, boolean now) {
         started.overloaded(now);
         if (now) {
-            started.closeSoon(sendAway(started, Math.ceilDiv(started.settledCount(), CLOSED_PART)));
+            started.closeSoon(sendGoAway(started, Math.ceilDiv(started.sheddableCount(), SHED_DIVISOR)));
         }
     }
 
     /** Sends GOAWAY on some connections, and ends those of their watches that can resume from a bookmark. */
-    private Set<Object> sendAway(HttpListener started, int number) {
-        Set<Object> leaving = started.sendAway(number);
-        watches.finish(watch -> watch.takesBookmarks() && leaving.contains(watch.stream().connection()));
+    private Set<Object> sendGoAway(HttpListener started, int number) {
+        Set<Object> leaving = started.sendGoAway(number);
+        watches.finish(watch -> watch.allowsBookmarks() && leaving.contains(watch.stream().connection()));
         return leaving;
     }
 
@@ -303,7 +303,7 @@ public final class ApiServer implements AutoCloseable {
         Gauge.builder("myriad_load_queue_milliseconds", () -> overload.load().queueMillis()).register(meters);
         Gauge.builder("myriad_load_event_loop_milliseconds", () -> overload.load().lagMillis()).register(meters);
         Gauge.builder("myriad_load_heap_percent", () -> overload.load().heapPercent()).register(meters);
-        Gauge.builder("myriad_response_blocks_waiting", BlocksAhead::waiting).register(meters);
+        Gauge.builder("myriad_response_blocks_waiting", ParallelEncoder::waiting).register(meters);
         Gauge.builder("myriad_http_connections", started, HttpListener::connectionCount).register(meters);
         Gauge.builder("myriad_http_handshakes", started, HttpListener::handshakeCount).register(meters);
         Gauge.builder("myriad_http_unfinished_body_bytes", started, HttpListener::unfinishedBodyBytes).register(meters);
@@ -333,12 +333,12 @@ public final class ApiServer implements AutoCloseable {
         return new ConnectionBalance.Connections() {
             @Override
             public int count() {
-                return started.settledCount();
+                return started.sheddableCount();
             }
 
             @Override
-            public void giveAway(int number) {
-                sendAway(started, number);
+            public void shed(int number) {
+                sendGoAway(started, number);
             }
         };
     }
@@ -353,7 +353,7 @@ public final class ApiServer implements AutoCloseable {
         markNotReady.run();
         try {
             Thread.sleep(settings.shutdownDelay());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         overload.close();

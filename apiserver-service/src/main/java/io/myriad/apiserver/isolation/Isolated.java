@@ -35,12 +35,12 @@ public final class Isolated {
     public static boolean test(Logger log, String action, Attempt attempt) {
         try {
             return attempt.run();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (StatusException failure) {
-            log.warn("Failed to {}: {}", action, failure.getMessage());
-        } catch (RuntimeException | Error failure) {
-            log.error("Failed to {}", action, failure);
+        } catch (StatusException e) {
+            log.warn("Failed to {}: {}", action, e.getMessage());
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to {}", action, e);
         }
         return false;
     }

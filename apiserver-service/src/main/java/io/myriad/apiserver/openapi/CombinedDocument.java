@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ public final class CombinedDocument {
      * @param protobuf whether to use gnostic's protobuf encoding
      */
     public Document read(ApiDocuments own, Extensions extensions, boolean protobuf) throws InterruptedException {
-        Map<ExtensionApi, Part> now = new TreeMap<>(java.util.Comparator.comparing(ExtensionApi::name));
+        Map<ExtensionApi, Part> now = new TreeMap<>(Comparator.comparing(ExtensionApi::name));
         for (Extension extension : extensions.all()) {
             Part part = SimulatedMetrics.provides(extension) ? null : part(extension);
             if (part != null) {
@@ -84,8 +85,8 @@ public final class CombinedDocument {
             ExtensionDocument document = ExtensionDocument.of(read.content(),
                     "/apis/" + api.group() + "/" + api.version() + "/");
             return new Part(read.etag(), document, digest(document.toString()));
-        } catch (IOException failure) {
-            log.warn("{} does not describe {}: {}", PATH, api.name(), failure.getMessage());
+        } catch (IOException e) {
+            log.warn("{} does not describe {}: {}", PATH, api.name(), e.getMessage());
             return known;
         }
     }
@@ -114,8 +115,8 @@ public final class CombinedDocument {
         try {
             return HexFormat.of().withUpperCase().formatHex(
                     MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

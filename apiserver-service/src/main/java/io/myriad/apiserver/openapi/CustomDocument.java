@@ -73,13 +73,13 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
     }
 
     private ObjectNode object(SchemaWriter.Dialect dialect, SchemaWriter writer) {
-        boolean second = dialect == SchemaWriter.Dialect.V2;
-        if (!schema.isObject() || second && schema.path(PRESERVE).booleanValue(false)) {
+        boolean v2 = dialect == SchemaWriter.Dialect.V2;
+        if (!schema.isObject() || v2 && schema.path(PRESERVE).booleanValue(false)) {
             // Publish no properties: if there were any, kubectl would reject all other fields.
             return JsonNodeFactory.instance.objectNode().put("type", "object");
         }
-        ObjectNode result = (ObjectNode) (second ? second(schema) : schema.deepCopy());
-        describeEmbedded(result, second, writer);
+        ObjectNode result = (ObjectNode) (v2 ? toV2(schema) : schema.deepCopy());
+        describeEmbedded(result, v2, writer);
         if (result.path("type").stringValue("").isEmpty()) {
             result.put("type", "object");
         }
@@ -94,12 +94,12 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
     }
 
     /** Adds {@code apiVersion}, {@code kind} and {@code metadata} to the schemas of embedded resources. */
-    private static void describeEmbedded(ObjectNode node, boolean second, SchemaWriter writer) {
-        node.path(PROPERTIES).forEach(property -> describeBelow(property, second, writer));
-        describeBelow(node.path(ITEMS), second, writer);
-        describeBelow(node.path("additionalProperties"), second, writer);
+    private static void describeEmbedded(ObjectNode node, boolean v2, SchemaWriter writer) {
+        node.path(PROPERTIES).forEach(property -> describeBelow(property, v2, writer));
+        describeBelow(node.path(ITEMS), v2, writer);
+        describeBelow(node.path("additionalProperties"), v2, writer);
         if (node.path("x-kubernetes-embedded-resource").booleanValue(false)
-                && !(second && node.path(PRESERVE).booleanValue(false))) {
+                && !(v2 && node.path(PRESERVE).booleanValue(false))) {
             addMeta(node.withObjectProperty(PROPERTIES), OBJECT_META, writer);
             ArrayNode required = node.withArrayProperty(REQUIRED);
             for (String field : List.of("kind", "apiVersion")) {
@@ -110,9 +110,9 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         }
     }
 
-    private static void describeBelow(JsonNode node, boolean second, SchemaWriter writer) {
+    private static void describeBelow(JsonNode node, boolean v2, SchemaWriter writer) {
         if (node instanceof ObjectNode object) {
-            describeEmbedded(object, second, writer);
+            describeEmbedded(object, v2, writer);
         }
     }
 
@@ -126,7 +126,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
     }
 
     /** Converts a schema to OpenAPI v2, which lacks some keywords and whose clients reject unspecified properties. */
-    private static JsonNode second(JsonNode schema) {
+    private static JsonNode toV2(JsonNode schema) {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         boolean nullable = schema.path("nullable").booleanValue(false);
         boolean preserves = schema.path(PRESERVE).booleanValue(false);
@@ -139,15 +139,15 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
                 case PROPERTIES -> {
                     if (!open) {
                         ObjectNode properties = result.putObject(PROPERTIES);
-                        value.forEachEntry((field, property) -> properties.set(field, second(property)));
+                        value.forEachEntry((field, property) -> properties.set(field, toV2(property)));
                     }
                 }
                 case ITEMS -> {
                     if (!open) {
-                        result.set(name, second(value));
+                        result.set(name, toV2(value));
                     }
                 }
-                case "additionalProperties" -> result.set(name, value.isObject() ? second(value) : value);
+                case "additionalProperties" -> result.set(name, value.isObject() ? toV2(value) : value);
                 case REQUIRED -> requireNotNull(value, schema.path(PROPERTIES), result);
                 case "type" -> {
                     if (!untyped) {

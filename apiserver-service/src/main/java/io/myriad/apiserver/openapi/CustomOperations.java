@@ -55,11 +55,11 @@ final class CustomOperations {
         }
         ObjectNode collection = paths.putObject(all);
         list(collection);
-        answers(body(operation(collection, "POST", "post", "custom-create"), type), type, "200", "201", "202");
-        answers(operation(collection, "DELETE", "deletecollection", "custom-list"), META + "Status", "200");
+        responses(body(operation(collection, "POST", "post", "custom-create"), type), type, "200", "201", "202");
+        responses(operation(collection, "DELETE", "deletecollection", "custom-list"), META + "Status", "200");
         ObjectNode object = paths.putObject(one);
         readAndWrite(object, type);
-        answers(operation(object, "DELETE", "delete", "custom-delete").put("body", META + "DeleteOptions"),
+        responses(operation(object, "DELETE", "delete", "custom-delete").put("body", META + "DeleteOptions"),
                 META + "Status", "200", "202");
         for (Resource.Subresource subresource : resource.subresources()) {
             readAndWrite(operations.putObject(name + "/" + subresource.name())
@@ -68,13 +68,13 @@ final class CustomOperations {
     }
 
     private void list(ObjectNode methods) {
-        answers(operation(methods, "GET", "list", "custom-list"), type + "List", "200");
+        responses(operation(methods, "GET", "list", "custom-list"), type + "List", "200");
     }
 
     private void readAndWrite(ObjectNode methods, String of) {
-        answers(operation(methods, "GET", "get", "custom-get"), of, "200");
-        answers(body(operation(methods, "PUT", "put", "custom-create"), of), of, "200", "201");
-        answers(body(operation(methods, "PATCH", "patch", "custom-patch"), META + "Patch")
+        responses(operation(methods, "GET", "get", "custom-get"), of, "200");
+        responses(body(operation(methods, "PUT", "put", "custom-create"), of), of, "200", "201");
+        responses(body(operation(methods, "PATCH", "patch", "custom-patch"), META + "Patch")
                 .put("consumes", "custom-patch"), of, "200");
         if (of.equals(SCALE)) {
             methods.forEach(facts -> ((ObjectNode) facts).put("kind", "autoscaling/v1/Scale"));
@@ -90,7 +90,7 @@ final class CustomOperations {
         return facts.put("body", of).put("bodyRequired", true);
     }
 
-    private static void answers(ObjectNode facts, String of, String... codes) {
+    private static void responses(ObjectNode facts, String of, String... codes) {
         ObjectNode responses = JsonNodeFactory.instance.objectNode();
         for (String code : codes) {
             responses.put(code, of);

@@ -168,8 +168,8 @@ public final class OpenApi {
             byte[] digest = MessageDigest.getInstance("SHA-512")
                     .digest(described.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().withUpperCase().formatHex(digest);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 

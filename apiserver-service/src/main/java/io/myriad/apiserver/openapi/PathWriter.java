@@ -51,9 +51,9 @@ final class PathWriter {
         methods.forEachEntry((method, facts) -> {
             ObjectNode operation = named(facts, OperationName.of(path, method, text(facts, "action"), resource));
             if (dialect == SchemaWriter.Dialect.V2) {
-                second(facts, operation);
+                writeV2(facts, operation);
             } else {
-                third(facts, operation);
+                writeV3(facts, operation);
             }
             item.set(method.toLowerCase(Locale.ROOT), operation);
         });
@@ -107,7 +107,7 @@ final class PathWriter {
         }
     }
 
-    private void second(JsonNode facts, ObjectNode operation) {
+    private void writeV2(JsonNode facts, ObjectNode operation) {
         for (String direction : List.of("consumes", "produces")) {
             List<String> media = media(facts, direction);
             if (!media.isEmpty()) {
@@ -126,14 +126,14 @@ final class PathWriter {
         ObjectNode responses = operation.putObject("responses");
         facts.path("responses").forEachEntry((code, type) -> {
             ObjectNode response = responses.putObject(code).put("description", description(code));
-            ObjectNode answer = answer(type.asString());
+            ObjectNode answer = response(type.asString());
             if (answer != null) {
                 response.set("schema", answer);
             }
         });
     }
 
-    private void third(JsonNode facts, ObjectNode operation) {
+    private void writeV3(JsonNode facts, ObjectNode operation) {
         addQuery(facts, operation.putArray(PARAMETERS));
         String body = text(facts, "body");
         if (!body.isEmpty()) {
@@ -146,7 +146,7 @@ final class PathWriter {
         ObjectNode responses = operation.putObject("responses");
         facts.path("responses").forEachEntry((code, type) -> {
             ObjectNode response = responses.putObject(code).put("description", description(code));
-            ObjectNode answer = answer(type.asString());
+            ObjectNode answer = response(type.asString());
             if (answer != null) {
                 ObjectNode content = response.putObject("content");
                 media(facts, "produces").forEach(media -> content.putObject(media).set("schema", answer));
@@ -176,7 +176,7 @@ final class PathWriter {
         };
     }
 
-    private @Nullable ObjectNode answer(String type) {
+    private @Nullable ObjectNode response(String type) {
         return switch (type) {
             case "none" -> null;
             case "string" -> JsonNodeFactory.instance.objectNode().put("type", "string");

@@ -37,9 +37,9 @@ final class BackendConnection implements AutoCloseable {
                 public void write(byte[] bytes, int offset, int length) throws IOException {
                     try {
                         out.write(bytes, offset, length);
-                    } catch (IOException failure) {
+                    } catch (IOException e) {
                         if (isClosed()) {
-                            throw failure;
+                            throw e;
                         }
                     }
                 }
@@ -78,9 +78,9 @@ final class BackendConnection implements AutoCloseable {
         try {
             input(Duration.ofMillis(1)).read();
             return false;
-        } catch (SocketTimeoutException silent) {
+        } catch (SocketTimeoutException e) {
             return true;
-        } catch (IOException broken) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -104,7 +104,7 @@ final class BackendConnection implements AutoCloseable {
     public void close() {
         try {
             tcp.close();
-        } catch (IOException ignored) {
+        } catch (IOException e) {
             // The socket is closed either way.
         }
     }

@@ -88,7 +88,7 @@ public final class BackendResponse {
         HttpResponse response = Objects.requireNonNull(head);
         try {
             return HttpUtil.isTransferEncodingChunked(response) ? -1 : HttpUtil.getContentLength(response, -1L);
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             return -1;
         }
     }

@@ -40,11 +40,11 @@ public final class Exchange implements AutoCloseable {
         if (idle != null && use(idle).isIdle()) {
             try {
                 return send(request, idle);
-            } catch (IOException failure) {
+            } catch (IOException e) {
                 // The backend may have closed the idle connection concurrently with the request; retry if that is safe.
-                if (!request.isReplayable() || failure instanceof SocketTimeoutException
+                if (!request.isReplayable() || e instanceof SocketTimeoutException
                         || response != null && response.hasBegun()) {
-                    throw failure;
+                    throw e;
                 }
             }
         }
@@ -82,7 +82,7 @@ public final class Exchange implements AutoCloseable {
     private void upload(BackendRequest request, OutputStream out) {
         try {
             write(request, out);
-        } catch (IOException failure) {
+        } catch (IOException e) {
             // The response reader gets either the backend's response or the same failure.
         }
     }
@@ -108,9 +108,9 @@ public final class Exchange implements AutoCloseable {
     private byte @Nullable [] next(BackendRequest request) throws IOException {
         try {
             return request.body().next();
-        } catch (IOException truncated) {
+        } catch (IOException e) {
             abort();
-            throw truncated;
+            throw e;
         }
     }
 

@@ -35,7 +35,7 @@ public final class HopByHopHeaders {
             if (!ALWAYS.contains(name) && !named.contains(name) && !name.startsWith(HTTP2_PREFIX)) {
                 try {
                     copy.add(header.getKey(), header.getValue());
-                } catch (IllegalArgumentException malformed) {
+                } catch (IllegalArgumentException e) {
                     // HTTP/2 allows names and values that would be malformed in HTTP/1.1.
                     throw new StatusException(Status.badRequest("invalid header field \"" + name + "\""));
                 }

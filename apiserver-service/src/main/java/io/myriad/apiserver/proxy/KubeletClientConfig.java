@@ -46,8 +46,8 @@ public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path cer
                     : new KeyManager[]{SingleKeyManager.of(CredentialChain.read(certificate, key))},
                     trust(verified), null);
             return tls;
-        } catch (GeneralSecurityException unusable) {
-            throw new IOException("invalid certificates: " + unusable.getMessage(), unusable);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("invalid certificates: " + e.getMessage(), e);
         }
     }
 

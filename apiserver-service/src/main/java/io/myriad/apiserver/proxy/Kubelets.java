@@ -87,7 +87,7 @@ public final class Kubelets {
         if (node == null) {
             throw new StatusException(Status.notFound("nodes", name));
         }
-        boolean simulated = SimulatedPods.areOn(node);
+        boolean simulated = SimulatedPods.isSimulated(node);
         JsonNode status = node.path("status");
         String host = host(name, status, simulated);
         int port = status.path("daemonEndpoints").path("kubeletEndpoint").path("Port").intValue(0);
@@ -103,12 +103,12 @@ public final class Kubelets {
             InetSocketAddress address = new InetSocketAddress(addresses[0],
                     ProxyName.isPort(port) ? port : DEFAULT_PORT);
             return new Kubelet(name, new Backend(address, host, tls(verified), config.timeout()), webSockets);
-        } catch (UnknownHostException unknown) {
+        } catch (UnknownHostException e) {
             throw proxied
                     ? new StatusException(Status.badRequest("lookup " + host + ": no such host"))
-                    : unreachable(host, HttpsClients.reason(unknown));
-        } catch (IOException unusable) {
-            throw unreachable(host, unusable.getMessage() == null ? unusable.toString() : unusable.getMessage());
+                    : unreachable(host, HttpsClients.reason(e));
+        } catch (IOException e) {
+            throw unreachable(host, e.getMessage() == null ? e.toString() : e.getMessage());
         }
     }
 

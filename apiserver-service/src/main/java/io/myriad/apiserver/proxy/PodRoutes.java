@@ -124,7 +124,7 @@ public final class PodRoutes {
 
     /** Returns the port of a pod, or null if the address is not the pod's own or is not allowed. */
     private @Nullable PodPort at(ObjectNode pod, String address, int port) {
-        if (simulated.areOn(pod.path("spec").path("nodeName").asString(""))) {
+        if (simulated.isSimulated(pod.path("spec").path("nodeName").asString(""))) {
             return new PodPort(pod, null, port);
         }
         if (pod.path("status").path("podIPs").valueStream()
@@ -134,7 +134,7 @@ public final class PodRoutes {
         try {
             InetAddress parsed = InetAddress.ofLiteral(address);
             return ProxyAddresses.isGlobalUnicast(parsed) ? new PodPort(pod, parsed, port) : null;
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
     }
@@ -151,8 +151,8 @@ public final class PodRoutes {
         try {
             return new Route(new Backend(new InetSocketAddress(address, port), address.getHostAddress(),
                     secure ? contexts.of(ANY) : null, Backend.CONNECT_TIMEOUT), target, EmptyHttpHeaders.INSTANCE);
-        } catch (IOException failure) {
-            throw unavailable("error trying to reach service: " + HttpsClients.reason(failure));
+        } catch (IOException e) {
+            throw unavailable("error trying to reach service: " + HttpsClients.reason(e));
         }
     }
 

@@ -95,7 +95,7 @@ public final class SpdyCommand extends OutputStream {
         try {
             send(new DefaultSpdyDataFrame(stream(channel),
                     Unpooled.wrappedBuffer(message, offset + 1, last ? 0 : length - 1)).setLast(last));
-        } catch (IOException ended) {
+        } catch (IOException e) {
             // The client still gets the command's remaining output and its exit status.
             inputs.clear();
         }

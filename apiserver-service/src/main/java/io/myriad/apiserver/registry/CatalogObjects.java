@@ -28,7 +28,7 @@ public final class CatalogObjects implements AdmittedObjects {
     }
 
     @Override
-    public List<Version> otherVersions(GroupVersionResource resource) {
+    public List<Version> equivalentVersions(GroupVersionResource resource) {
         ResourceCatalog.State state = catalog.get();
         ServedResource own = state.served(resource);
         if (own == null) {
@@ -45,10 +45,10 @@ public final class CatalogObjects implements AdmittedObjects {
     }
 
     @Override
-    public @Nullable Place place(GroupVersionKind kind) {
+    public @Nullable RestMapping restMapping(GroupVersionKind kind) {
         for (ServedResource served : catalog.get().served().values()) {
             if (served.kind().equals(kind)) {
-                return new Place(served.name(), served.resource().namespaced());
+                return new RestMapping(served.name(), served.resource().namespaced());
             }
         }
         return null;
@@ -61,21 +61,21 @@ public final class CatalogObjects implements AdmittedObjects {
 
     @Override
     public ObjectNode merged(ObjectNode object, ObjectNode configuration, Version version) {
-        return completed(UntrackedApply.merge(object, configuration, type(version)), version);
+        return decodeAndDefault(UntrackedApply.merge(object, configuration, type(version)), version);
     }
 
     @Override
-    public ObjectNode completed(ObjectNode patched, Version version) {
+    public ObjectNode decodeAndDefault(ObjectNode patched, Version version) {
         return completed(read(patched, version), version);
     }
 
     @Override
-    public ObjectNode completedStrictly(ObjectNode patched, Version version) {
+    public ObjectNode decodeAndDefaultStrictly(ObjectNode patched, Version version) {
         JsonReader.Parsed parsed;
         try {
             parsed = read(patched, version);
-        } catch (StatusException malformed) {
-            String message = malformed.status().message();
+        } catch (StatusException e) {
+            String message = e.status().message();
             throw internal(message.substring(Math.max(0, message.indexOf("json: "))));
         }
         if (!parsed.problems().isEmpty()) {

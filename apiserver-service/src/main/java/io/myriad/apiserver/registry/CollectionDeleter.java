@@ -74,12 +74,12 @@ final class CollectionDeleter {
             for (Future<?> deletion : deletions) {
                 deletion.get();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException failure) {
-            throw failure.getCause() instanceof StatusException refused
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof StatusException refused
                     ? refused
-                    : new IllegalStateException(failure.getCause());
+                    : new IllegalStateException(e.getCause());
         }
     }
 
@@ -87,9 +87,9 @@ final class CollectionDeleter {
             DeleteOptions options) {
         try {
             deleter.delete(resource, object, request.named(object.namespace(), object.name()), options);
-        } catch (StatusException failure) {
-            if (failure.status().reason() != StatusReason.NOT_FOUND) {
-                throw failure;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
             }
         }
     }

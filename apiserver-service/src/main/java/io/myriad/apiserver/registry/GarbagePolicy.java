@@ -49,7 +49,7 @@ final class GarbagePolicy {
             return options.propagationPolicy().equals("Orphan");
         }
         @Nullable
-        String standing = standing(current);
+        String standing = existingFinalizer(current);
         return standing != null ? standing.equals(ORPHAN) : ORPHANS_BY_DEFAULT.contains(groupResource);
     }
 
@@ -60,13 +60,13 @@ final class GarbagePolicy {
         if (options.propagationPolicy() != null) {
             return options.propagationPolicy().equals("Foreground");
         }
-        return FOREGROUND.equals(standing(current));
+        return FOREGROUND.equals(existingFinalizer(current));
     }
 
     /**
      * Returns the object's existing orphan or foregroundDeletion finalizer, which records an earlier policy, or null.
      */
-    private static @Nullable String standing(List<String> current) {
+    private static @Nullable String existingFinalizer(List<String> current) {
         for (String finalizer : current) {
             if (finalizer.equals(ORPHAN) || finalizer.equals(FOREGROUND)) {
                 return finalizer;

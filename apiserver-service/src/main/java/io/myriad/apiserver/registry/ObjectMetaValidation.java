@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -286,7 +287,7 @@ public final class ObjectMetaValidation {
                 i++;
             } else {
                 duplicates.add(owner.path("uid").asString(""));
-                ((tools.jackson.databind.node.ArrayNode) owners).remove(i);
+                ((ArrayNode) owners).remove(i);
             }
         }
         return duplicates;

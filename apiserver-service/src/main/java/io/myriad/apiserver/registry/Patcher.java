@@ -57,7 +57,7 @@ public final class Patcher {
         JsonNode patch;
         try {
             patch = JsonMapper.shared().readTree(text);
-        } catch (JacksonException malformed) {
+        } catch (JacksonException e) {
             throw new StatusException(Status.badRequest(NO_JSON));
         }
         if (!(patch instanceof ArrayNode)) {
@@ -74,8 +74,8 @@ public final class Patcher {
     private static JsonReader.Parsed read(byte[] text) {
         try {
             return JsonReader.read(text, null);
-        } catch (StatusException failure) {
-            throw JsonSyntax.error(text) == null ? failure : new StatusException(Status.badRequest(NO_JSON));
+        } catch (StatusException e) {
+            throw JsonSyntax.error(text) == null ? e : new StatusException(Status.badRequest(NO_JSON));
         }
     }
 
@@ -146,10 +146,10 @@ public final class Patcher {
             parsed = merged && !ordered && patched instanceof ObjectNode tree
                     ? readTree(tree, resource, existing, storedSpec)
                     : resource.read(JsonWriter.write(patched));
-        } catch (StatusException malformed) {
+        } catch (StatusException e) {
             throw strategic != null && patched instanceof ObjectNode tree
-                    ? invalidPatch(GoText.value(strategic), conversionError(tree, resource, malformed))
-                    : invalidPatch(patched.toString(), malformed.status().message());
+                    ? invalidPatch(GoText.value(strategic), conversionError(tree, resource, e))
+                    : invalidPatch(patched.toString(), e.status().message());
         }
         ObjectNode object = parsed.object();
         if (!resource.custom()) {
@@ -172,8 +172,8 @@ public final class Patcher {
         }
         try {
             resource.applyDefaults(object);
-        } catch (StatusException malformed) {
-            throw invalidPatch(patched.toString(), malformed.status().message());
+        } catch (StatusException e) {
+            throw invalidPatch(patched.toString(), e.status().message());
         }
         ownership.recordUpdate(resource, before, object, request);
         if (storedSpec != null) {
@@ -240,8 +240,8 @@ public final class Patcher {
     private static String conversionError(ObjectNode tree, ServedResource resource, StatusException malformed) {
         try {
             JsonReader.convert(tree, resource.type());
-        } catch (StatusException failure) {
-            return failure.status().message();
+        } catch (StatusException e) {
+            return e.status().message();
         }
         return malformed.status().message();
     }

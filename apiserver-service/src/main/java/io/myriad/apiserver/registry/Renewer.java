@@ -105,7 +105,7 @@ final class Renewer {
     private static byte @Nullable [] apply(Change change, CachedObject current) {
         try {
             return change.apply(current);
-        } catch (MalformedException | StatusException malformed) {
+        } catch (MalformedException | StatusException e) {
             return null; // The regular path reports the error.
         }
     }

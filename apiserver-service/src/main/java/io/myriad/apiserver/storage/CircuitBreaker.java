@@ -53,9 +53,9 @@ public final class CircuitBreaker implements KeyValueStore {
         StatusException result = null;
         try {
             return call.make();
-        } catch (StatusException failed) {
-            result = failed;
-            throw failed;
+        } catch (StatusException e) {
+            result = e;
+            throw e;
         } finally {
             leave(result);
         }

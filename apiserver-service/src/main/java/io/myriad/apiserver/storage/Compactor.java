@@ -58,13 +58,13 @@ public final class Compactor {
      */
     public Turn turn() {
         try {
-            return tryTurn();
-        } catch (StatusRuntimeException failure) {
-            throw EtcdErrors.translate("compact", failure, timeoutMillis);
+            return tryCompact();
+        } catch (StatusRuntimeException e) {
+            throw EtcdErrors.translate("compact", e, timeoutMillis);
         }
     }
 
-    private Turn tryTurn() {
+    private Turn tryCompact() {
         TxnResponse read = deadline()
                 .txn(TxnRequest.newBuilder().addSuccess(get(REVISION_KEY)).addSuccess(get(TIME_KEY)).build());
         KeyValue revision = found(read.getResponses(0).getResponseRange());

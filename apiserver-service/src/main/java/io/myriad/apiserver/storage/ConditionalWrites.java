@@ -62,15 +62,15 @@ final class ConditionalWrites {
                 if (!unsure) {
                     return 0;
                 }
-            } catch (StatusRuntimeException failure) {
-                if (expectedRevision != 0 && isLoss(failure)
+            } catch (StatusRuntimeException e) {
+                if (expectedRevision != 0 && isLoss(e)
                         && deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
                     unsure = true;
                     pause();
                     continue;
                 }
                 if (!unsure) {
-                    throw failure;
+                    throw e;
                 }
             }
             throw new StatusRuntimeException(EtcdErrors.OUTCOME_UNKNOWN);
@@ -99,18 +99,18 @@ final class ConditionalWrites {
         try {
             TxnResponse response = answer.get();
             call.answeredBy(response.getHeader().getMemberId());
-            leader.sawTerm(response.getHeader().getRaftTerm());
+            leader.observeTerm(response.getHeader().getRaftTerm());
             return response;
-        } catch (CancellationException overdue) {
+        } catch (CancellationException e) {
             throw new StatusRuntimeException(call.isExpired()
                     ? Status.DEADLINE_EXCEEDED
                     : Status.UNAVAILABLE.withDescription("a member of the store stopped responding"));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answer.cancel(true);
             throw new StatusRuntimeException(Status.CANCELLED.withDescription("interrupted"));
-        } catch (ExecutionException failure) {
-            throw new StatusRuntimeException(Status.fromThrowable(failure.getCause()));
+        } catch (ExecutionException e) {
+            throw new StatusRuntimeException(Status.fromThrowable(e.getCause()));
         } finally {
             unanswered.remove(call);
         }
@@ -131,7 +131,7 @@ final class ConditionalWrites {
     private static void pause() {
         try {
             Thread.sleep(RETRY_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the next attempt reports the interruption
         }
     }

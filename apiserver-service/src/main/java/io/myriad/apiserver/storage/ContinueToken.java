@@ -51,7 +51,7 @@ public record ContinueToken(long resourceVersion, String start) {
         JsonNode json;
         try {
             json = JsonMapper.shared().readTree(Base64.getUrlDecoder().decode(text));
-        } catch (IllegalArgumentException | JacksonException malformed) {
+        } catch (IllegalArgumentException | JacksonException e) {
             throw invalid(": invalid base64url or JSON");
         }
         if (!json.path("v").stringValue("").equals(FORMAT)) {

@@ -57,7 +57,7 @@ final class EtcdErrors {
                     yield requestTooLarge(text);
                 }
                 if (text.contains("space exceeded")) {
-                    yield StorageStatus.noRoom(text);
+                    yield StorageStatus.insufficientStorage(text);
                 }
                 yield text.contains("too many requests")
                         ? new StatusException(new Status(StatusReason.TOO_MANY_REQUESTS.code(),

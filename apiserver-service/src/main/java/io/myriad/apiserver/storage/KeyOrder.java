@@ -64,7 +64,9 @@ public final class KeyOrder {
         return leftLength - rightLength;
     }
 
-    /** The key of an object without its resource's prefix: {@code namespace/name}, or {@code name} without a namespace. */
+    /**
+     * The key of an object without its resource's prefix: {@code namespace/name}, or {@code name} without a namespace.
+     */
     public static String key(String namespace, String name) {
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }

@@ -52,8 +52,8 @@ public interface KeyValueStore extends AutoCloseable {
     /** Receives the events of a watch, one call at a time. Must not wait for other calls to the store. */
     interface Listener {
         /**
-         * Delivers changes in the order of revisions, complete up to and including {@code completeRevision}. The changes
-         * of one revision are never split over two calls.
+         * Delivers changes in the order of revisions, complete up to and including {@code completeRevision}. The
+         * changes of one revision are never split over two calls.
          */
         void changes(List<Change> changes, long completeRevision);
 

@@ -176,7 +176,7 @@ final class MemberAddresses extends NameResolver.Factory {
                 addresses.add(new InetSocketAddress(address, port(endpoint)));
             }
             return addresses;
-        } catch (UnknownHostException unknown) {
+        } catch (UnknownHostException e) {
             return List.of();
         }
     }

@@ -14,15 +14,16 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
 import io.grpc.util.ForwardingLoadBalancer;
 import io.grpc.util.ForwardingLoadBalancerHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends writes to the store's leader and other calls to the members in turn, skipping members that have stopped responding. Their
- * connections can look healthy for long: after a power failure nothing closes them, and gRPC notices after {@value
- * EtcdConnection#KEEP_ALIVE_SECONDS} s at the earliest. If no member responds, as during an election, all of them are
- * used.
+ * Sends writes to the store's leader and other calls to the members in turn, skipping members that have stopped
+ * responding. Their connections can look healthy for long: after a power failure nothing closes them, and gRPC notices
+ * after {@value EtcdConnection#KEEP_ALIVE_SECONDS} s at the earliest. If no member responds, as during an election, all
+ * of them are used.
  */
 final class MemberBalancer extends ForwardingLoadBalancer {
     static final String POLICY = "store_members";
@@ -211,7 +212,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             }
         }
 
-        private synchronized void heard() {
+        private synchronized void responded() {
             waiting--;
             unheard = waiting > 0;
             unheardSinceNanos = nanoTime.getAsLong();
@@ -246,19 +247,19 @@ final class MemberBalancer extends ForwardingLoadBalancer {
                 private void answer() {
                     if (!answered) {
                         answered = true;
-                        heard();
+                        responded();
                     }
                 }
 
                 @Override
-                public void streamClosed(io.grpc.Status status) {
+                public void streamClosed(Status status) {
                     if (answered) {
                         return;
                     }
                     switch (status.getCode()) {
                         case DEADLINE_EXCEEDED, CANCELLED -> givenUp();
                         // The connection is closed: reset the health state for the next one.
-                        default -> heard();
+                        default -> responded();
                     }
                 }
             };

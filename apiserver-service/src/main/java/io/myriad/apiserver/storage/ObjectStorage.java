@@ -63,7 +63,8 @@ public interface ObjectStorage {
     /**
      * Reads an object.
      *
-     * @param resourceVersion empty for a linearizable read, {@code 0} for any cached version, else at least that version
+     * @param resourceVersion empty for a linearizable read, {@code 0} for any cached version, else at least that
+     *         version
      * @return null if the object does not exist
      */
     @Nullable

@@ -30,7 +30,7 @@ final class RevisionQuery {
 
     private final KVGrpc.KVStub stub;
     private final long timeoutMillis;
-    private @Nullable CompletableFuture<KeyValueStore.Revisions> underWay;
+    private @Nullable CompletableFuture<KeyValueStore.Revisions> inFlight;
     private @Nullable CompletableFuture<KeyValueStore.Revisions> next;
 
     RevisionQuery(KVGrpc.KVStub stub, long timeoutMillis) {
@@ -47,9 +47,9 @@ final class RevisionQuery {
         CompletableFuture<KeyValueStore.Revisions> mine;
         boolean send = false;
         synchronized (this) {
-            if (underWay == null) {
+            if (inFlight == null) {
                 mine = new CompletableFuture<>();
-                underWay = mine;
+                inFlight = mine;
                 send = true;
             } else {
                 mine = next;
@@ -64,11 +64,11 @@ final class RevisionQuery {
         }
         try {
             return mine.get();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StatusRuntimeException(Status.CANCELLED.withDescription("interrupted"));
-        } catch (ExecutionException failure) {
-            throw new StatusRuntimeException(Status.fromThrowable(failure.getCause()));
+        } catch (ExecutionException e) {
+            throw new StatusRuntimeException(Status.fromThrowable(e.getCause()));
         }
     }
 
@@ -96,7 +96,7 @@ final class RevisionQuery {
         CompletableFuture<KeyValueStore.Revisions> following;
         synchronized (this) {
             following = next;
-            underWay = following;
+            inFlight = following;
             next = null;
         }
         if (following != null) {
@@ -113,7 +113,7 @@ final class RevisionQuery {
     static long number(ByteString value) {
         try {
             return Long.parseLong(value.toString(StandardCharsets.UTF_8));
-        } catch (NumberFormatException unknown) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

@@ -45,8 +45,8 @@ public final class ServerKeys {
                     servers.put(server.key().substring(prefix.length()), server.value());
                 }
             }
-        } catch (KeyValueStore.CompactedException impossible) {
-            throw new IllegalStateException(impossible); // The current revision is never compacted.
+        } catch (KeyValueStore.CompactedException e) {
+            throw new IllegalStateException(e); // The current revision is never compacted.
         }
         return servers;
     }

@@ -35,8 +35,8 @@ public final class StorageKeys {
                 throw new IllegalStateException("storage.json is missing from the class path");
             }
             this.table = JsonMapper.shared().readTree(in);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -35,7 +35,7 @@ public final class StorageStatus {
         }
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException overflow) {
+        } catch (NumberFormatException e) {
             throw invalidVersion(text);
         }
     }
@@ -90,7 +90,7 @@ public final class StorageStatus {
     }
 
     /** 507: a storage limit is exceeded, and retries fail until data is deleted. */
-    public static StatusException noRoom(String why) {
+    public static StatusException insufficientStorage(String why) {
         return new StatusException(new Status(INSUFFICIENT_STORAGE, StatusReason.UNKNOWN,
                 "insufficient storage: " + why, null));
     }

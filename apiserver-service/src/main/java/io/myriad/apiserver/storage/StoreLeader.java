@@ -33,19 +33,19 @@ final class StoreLeader {
     }
 
     /** Records the Raft term of a response, and queries the leader asynchronously if it changed. */
-    void sawTerm(long seen) {
+    void observeTerm(long seen) {
         long known = term.get();
         if (seen != known && term.compareAndSet(known, seen)) {
             id = UNKNOWN;
             store.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS).status(StatusRequest.getDefaultInstance(),
-                    new Answer(seen));
+                    new StatusObserver(seen));
         }
     }
 
-    private final class Answer implements StreamObserver<StatusResponse> {
+    private final class StatusObserver implements StreamObserver<StatusResponse> {
         private final long askedInTerm;
 
-        Answer(long askedInTerm) {
+        StatusObserver(long askedInTerm) {
             this.askedInTerm = askedInTerm;
         }
 

@@ -28,7 +28,7 @@ final class Ages {
     static String between(String start, Instant end) {
         try {
             return format(Duration.between(Timestamps.parse(start), end));
-        } catch (DateTimeException wrong) {
+        } catch (DateTimeException e) {
             return "<invalid>";
         }
     }

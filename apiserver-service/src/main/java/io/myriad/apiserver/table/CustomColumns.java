@@ -42,7 +42,7 @@ public final class CustomColumns {
     private static List<JsonPath> compile(String text) {
         try {
             return List.of(JsonPath.compile(text));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return List.of();
         }
     }
@@ -80,7 +80,7 @@ public final class CustomColumns {
         try {
             Timestamps.parse(time);
             return Ages.since(time, now);
-        } catch (DateTimeException wrong) {
+        } catch (DateTimeException e) {
             return "<invalid>";
         }
     }

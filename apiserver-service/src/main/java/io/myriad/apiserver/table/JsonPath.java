@@ -67,7 +67,7 @@ final class JsonPath {
         JsonNode value = view.tree();
         try {
             return value.isMissingNode() ? List.of() : new Search().find(value, steps.subList(names, steps.size()));
-        } catch (TooManyVisitsException tooMuch) {
+        } catch (TooManyVisitsException e) {
             return List.of();
         }
     }
@@ -289,7 +289,7 @@ final class JsonPath {
         private @Nullable Integer integer(String digits) {
             try {
                 return digits.isBlank() ? null : Integer.valueOf(digits.strip());
-            } catch (NumberFormatException wrong) {
+            } catch (NumberFormatException e) {
                 throw malformed();
             }
         }
@@ -333,7 +333,7 @@ final class JsonPath {
                     throw malformed();
                 }
                 return nodes.numberNode(number);
-            } catch (NumberFormatException wrong) {
+            } catch (NumberFormatException e) {
                 throw malformed();
             }
         }

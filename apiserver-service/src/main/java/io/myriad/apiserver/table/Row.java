@@ -96,7 +96,7 @@ final class Row {
         try {
             String text = LabelSelector.of(at(path).tree()).toString();
             return text.isEmpty() ? NONE : text;
-        } catch (StatusException invalid) {
+        } catch (StatusException e) {
             return "<error>";
         }
     }

@@ -58,7 +58,7 @@ final class WorkloadColumns {
     private static String deploymentSelector(Row row) {
         try {
             return LabelSelector.of(row.at("spec", "selector").tree()).toString();
-        } catch (StatusException invalid) {
+        } catch (StatusException e) {
             return "<invalid>";
         }
     }
@@ -143,7 +143,7 @@ final class WorkloadColumns {
         try {
             Instant until = end.isEmpty() ? row.now() : Timestamps.parse(end);
             return Ages.between(start, until);
-        } catch (DateTimeException wrong) {
+        } catch (DateTimeException e) {
             return "<invalid>";
         }
     }

@@ -77,9 +77,9 @@ class AuditTrailTest {
                 new SimpleMeterRegistry())) {
             AuditRecord record = begin(trail);
             assertThat(record.received()).isTrue();
-            record.sent(json("{'metadata':{'name':'p','managedFields':[{}]}}"));
+            record.requestObject(json("{'metadata':{'name':'p','managedFields':[{}]}}"));
             record.annotate("authorization.k8s.io/decision", "allow");
-            record.answered(json("{'kind':'Pod'}"));
+            record.responseObject(json("{'kind':'Pod'}"));
             now = now.plusMillis(1);
             record.complete(201, null);
             record.complete(500, null);

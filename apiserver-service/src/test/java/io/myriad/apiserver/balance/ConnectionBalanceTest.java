@@ -25,7 +25,7 @@ class ConnectionBalanceTest {
         }
 
         @Override
-        public void giveAway(int number) {
+        public void shed(int number) {
             given += number;
             count -= number;
         }

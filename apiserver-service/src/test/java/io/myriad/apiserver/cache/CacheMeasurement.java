@@ -115,7 +115,7 @@ final class CacheMeasurement {
     private void settle() throws Exception {
         for (int i = 0; i < 100; i++) {
             CountDownLatch done = new CountDownLatch(1);
-            ((WatchCache) cache).core().feed().writer().execute(done::countDown);
+            ((WatchCache) cache).core().storeWatcher().writer().execute(done::countDown);
             done.await();
         }
     }

@@ -117,7 +117,7 @@ class EventHistoryTest {
             }
         }
         assertThat(history.at(99, state)).isNull();
-        history.forgetCheckpoints(130);
+        history.dropCheckpoints(130);
         assertThat(history.at(110, state)).isNull();
         assertThat(history.at(130, state).sequence()).isEqualTo(15);
         assertThat(history.at(130, new CacheState(tree, 160, 30, 2, true))).as("of another epoch").isNull();

@@ -61,7 +61,7 @@ class IndexesTest {
     @ValueSource(longs = {1, 2})
     void postingsAreSets(long seed) {
         Random random = new Random(seed);
-        Posting posting = Posting.EMPTY;
+        PostingList posting = PostingList.EMPTY;
         Set<Integer> model = new TreeSet<>();
         for (int step = 0; step < 4_000; step++) {
             int ordinal = random.nextInt(80);
@@ -143,7 +143,7 @@ class IndexesTest {
     private static void settle(CacheFixture fixture) throws Exception {
         for (int i = 0; i < 3; i++) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            fixture.cache.core().feed().writer().execute(() -> done.complete(null));
+            fixture.cache.core().storeWatcher().writer().execute(() -> done.complete(null));
             done.get();
         }
     }

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class TopicsTest {
     private static final int NODES = 2_000;
-    private static final Topic.Key NODE_1 = new Topic.Key(Topic.Aspect.FIELD, "n1");
+    private static final Topic.Key NODE_1 = new Topic.Key(Topic.Attribute.FIELD, "n1");
 
     private final Topics topics = new Topics(TestPods.indexer(), "spec.nodeName");
     private long sequence;

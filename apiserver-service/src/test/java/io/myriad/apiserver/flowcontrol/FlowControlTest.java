@@ -94,10 +94,10 @@ class FlowControlTest {
     private static List<Seats> takeAll(FlowControl control, Attributes request) {
         Flow flow = control.classify(request);
         List<Seats> taken = new ArrayList<>();
-        Seats next = flow.take(request, 1);
+        Seats next = flow.acquire(request, 1);
         while (next != null && next.await(Duration.ZERO)) {
             taken.add(next);
-            next = flow.take(request, 1);
+            next = flow.acquire(request, 1);
         }
         return taken;
     }
@@ -161,7 +161,7 @@ class FlowControlTest {
         assertThat(takeAll(control, read("jane"))).hasSize(4);
         assertThat(takeAll(control, request("jane", "system:authenticated", "create", "a", "core/pods"))).hasSize(3);
         Attributes master = request("admin", "system:masters", "list", "a", "core/pods");
-        assertThat(control.classify(master).take(master, 1)).isNotNull();
+        assertThat(control.classify(master).acquire(master, 1)).isNotNull();
     }
 
     private static ObjectNode level(String name) {

@@ -25,7 +25,7 @@ class FlowTablesTest {
         Attributes request = new Attributes(new User(user, "", List.of(group), Map.of()), "get",
                 resource.isEmpty() ? "" : "default", "", resource.isEmpty() ? "" : "v1", resource, "",
                 resource.isEmpty() ? "" : "web", path, "");
-        control.classify(request).take(request, 1);
+        control.classify(request).acquire(request, 1);
     }
 
     @Test

@@ -24,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Priority levels on a simulated clock. */
 class PriorityLevelTest {
     private static final Queuing QUEUES = new Queuing(64, 6, 50);
-    private static final FlowSchema SCHEMA = new FlowSchema("test", "", 1, "test", FlowSchema.Flows.ONE, List.of());
+    private static final FlowSchema SCHEMA = new FlowSchema("test", "", 1, "test", FlowSchema.DistinguisherMethod.ONE,
+            List.of());
     private static final Attributes REQUEST = new Attributes(new User("jane", "", List.of(), Map.of()), "get", "", "",
             "", "", "", "", "/version", "");
 
@@ -41,7 +42,7 @@ class PriorityLevelTest {
     }
 
     private @Nullable Ticket tryToEnter(long flow, int seats) {
-        return level.enter(flow, seats, SCHEMA, REQUEST);
+        return level.startRequest(flow, seats, SCHEMA, REQUEST);
     }
 
     @Test
@@ -50,11 +51,11 @@ class PriorityLevelTest {
         Ticket first = enter(1, 1);
         enter(1, 1);
         Ticket third = enter(1, 1);
-        assertThat(first.waits()).isFalse();
+        assertThat(first.isQueued()).isFalse();
         assertThat(third.isSeated()).isFalse();
 
-        level.leave(first);
-        level.leave(first);
+        level.finishRequest(first);
+        level.finishRequest(first);
 
         assertThat(third.isSeated()).isTrue();
         assertThat(level.seatsInUse()).isEqualTo(2);
@@ -66,7 +67,7 @@ class PriorityLevelTest {
         configure(1, null);
         Ticket first = enter(1, 1);
         assertThat(tryToEnter(2, 1)).isNull();
-        level.leave(first);
+        level.finishRequest(first);
         assertThat(tryToEnter(2, 1)).isNotNull();
     }
 
@@ -79,7 +80,7 @@ class PriorityLevelTest {
             waiting++;
         }
         assertThat(waiting).isEqualTo(QUEUES.handSize() * QUEUES.lengthLimit());
-        assertThat(enter(2, 1).waits()).isTrue();
+        assertThat(enter(2, 1).isQueued()).isTrue();
     }
 
     @Test
@@ -93,9 +94,9 @@ class PriorityLevelTest {
         assertThat(wide.await(0)).isFalse();
 
         assertThat(small.isSeated()).isTrue();
-        level.leave(wide);
-        level.leave(small);
-        level.leave(first);
+        level.finishRequest(wide);
+        level.finishRequest(small);
+        level.finishRequest(first);
         assertThat(level.seatsInUse()).isZero();
         assertThat(level.busyQueues()).isZero();
     }
@@ -105,7 +106,7 @@ class PriorityLevelTest {
         configure(2, QUEUES);
         Ticket small = enter(1, 1);
         Ticket wide = enter(2, 10);
-        level.leave(small);
+        level.finishRequest(small);
         assertThat(wide.isSeated()).isTrue();
         assertThat(enter(1, 1).isSeated()).isFalse();
     }
@@ -124,9 +125,9 @@ class PriorityLevelTest {
         configure(1, null);
 
         assertThat(level.waiting()).isEqualTo(20);
-        level.leave(served);
+        level.finishRequest(served);
         for (int i = 0; i < 20; i++) {
-            waiting.stream().filter(Ticket::isSeated).findFirst().ifPresent(level::leave);
+            waiting.stream().filter(Ticket::isSeated).findFirst().ifPresent(level::finishRequest);
         }
         assertThat(level.waiting()).isZero();
         assertThat(level.executing()).isZero();
@@ -175,7 +176,7 @@ class PriorityLevelTest {
                 longestWait = Math.max(longestWait, TimeUnit.NANOSECONDS.toMillis(now - sent));
                 double takes = millis * (0.5 + random.nextDouble());
                 events.add(new Event(now + (long) (takes * 1e6), () -> {
-                    level.leave(ticket);
+                    level.finishRequest(ticket);
                     served++;
                     seatMillis += takes * seats;
                     send();

@@ -35,7 +35,7 @@ class CircuitBreakerTest {
 
     @Test
     void anAnswerIsNoFailure() throws Exception {
-        store.fail(StorageStatus.noRoom("test"));
+        store.fail(StorageStatus.insufficientStorage("test"));
         assertThatThrownBy(() -> breaker.create("a", new byte[0], 0)).isInstanceOf(StatusException.class);
         store.fail(null);
         assertThat(breaker.range("a", "b", 0, 1).items()).isEmpty();

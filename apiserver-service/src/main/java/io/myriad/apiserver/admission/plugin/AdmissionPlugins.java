@@ -48,7 +48,7 @@ import io.myriad.certificates.Reloaded;
 
 /** The built-in admission plugins, in the order in which they run. */
 public final class AdmissionPlugins {
-    private static final Logger LOG = LoggerFactory.getLogger(AdmissionPlugins.class);
+    private static final Logger log = LoggerFactory.getLogger(AdmissionPlugins.class);
     private static final String GROUP = "admissionregistration.k8s.io";
     private static final ObjectType NODE = Schema.builtin().type("io.k8s.api.core.v1.Node");
 
@@ -120,7 +120,7 @@ public final class AdmissionPlugins {
                         objects),
                 resourceQuota(choice.settings().limited())));
         choice.check(plugins.stream().map(AdmissionPlugin::name).toList());
-        plugins.removeIf(plugin -> !choice.runs(plugin));
+        plugins.removeIf(plugin -> !choice.isEnabled(plugin));
         if (!choice.pods().privileged()) {
             plugins.add(new PrivilegedContainers());
         }
@@ -169,11 +169,11 @@ public final class AdmissionPlugins {
             Reloaded<Map<String, List<ObjectNode>>> read = Reloaded.every(Reloaded.INTERVAL, List.of(directory),
                     () -> manifest.read().stream()
                             .collect(Collectors.groupingBy(object -> object.path("kind").asString(""))),
-                    LOG::info, LOG::warn);
+                    log::info, log::warn);
             files.add(read);
             return read;
-        } catch (IOException unusable) {
-            throw new UncheckedIOException(unusable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -206,9 +206,9 @@ public final class AdmissionPlugins {
 
     private ResourceQuota resourceQuota(LimitedResources limited) {
         Source source = source("resourcequotas");
-        QuotaCounter counter = new QuotaCounter(source.storage, source.decoder, source.encoder);
+        QuotaAccessor counter = new QuotaAccessor(source.storage, source.decoder, source.encoder);
         return new ResourceQuota(informer(new IndexedInformer<>("resourcequotas", source.storage,
-                (namespace, name) -> namespace, counter::seen)), counter, limited);
+                (namespace, name) -> namespace, counter::observe)), counter, limited);
     }
 
     private PodTopologyLabels podTopologyLabels() {

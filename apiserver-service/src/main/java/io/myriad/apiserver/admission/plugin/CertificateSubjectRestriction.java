@@ -45,8 +45,8 @@ final class CertificateSubjectRestriction implements AdmissionPlugin {
         List<String> groups;
         try {
             groups = groups(request.path("spec").path("request").asString(""));
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw refusal(attributes, "failed to parse CSR: " + unreadable.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            throw refusal(attributes, "failed to parse CSR: " + e.getMessage());
         }
         if (groups.contains(GROUP)) {
             throw refusal(attributes, "use of " + SIGNER + " signer with " + GROUP + " group is not allowed");

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The metadata that the garbage collector updates. An update that changes nothing else skips the permission checks for the
- * content of an object.
+ * The metadata that the garbage collector updates. An update that changes nothing else skips the permission checks for
+ * the content of an object.
  */
 final class GarbageCollectorFields {
     private static final List<String> FIELDS = List.of("ownerReferences", "finalizers", "managedFields",

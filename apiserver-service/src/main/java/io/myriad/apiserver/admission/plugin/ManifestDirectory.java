@@ -71,8 +71,8 @@ final class ManifestDirectory {
                 for (JsonNode document : YamlReader.readAll(TextFile.readUtf8(file))) {
                     add(document, names, objects);
                 }
-            } catch (StatusException | IllegalArgumentException wrong) {
-                throw new IOException("error loading " + file + ": " + wrong.getMessage(), wrong);
+            } catch (StatusException | IllegalArgumentException e) {
+                throw new IOException("error loading " + file + ": " + e.getMessage(), e);
             }
         }
         for (ObjectNode object : objects) {

@@ -9,12 +9,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Caches the parsed static manifests of one kind until the files are reloaded. */
 final class ManifestObjects<T> implements Supplier<List<T>> {
-    private record Made<T>(Map<String, List<ObjectNode>> from, List<T> objects) {}
+    private record Parsed<T>(Map<String, List<ObjectNode>> from, List<T> objects) {}
 
     private final Supplier<Map<String, List<ObjectNode>>> manifests;
     private final String kind;
     private final Function<ObjectNode, T> reader;
-    private volatile Made<T> latest = new Made<>(Map.of(), List.of());
+    private volatile Parsed<T> latest = new Parsed<>(Map.of(), List.of());
 
     /** @param manifests supplies all manifests by kind; a new map instance after each reload */
     ManifestObjects(Supplier<Map<String, List<ObjectNode>>> manifests, String kind, Function<ObjectNode, T> reader) {
@@ -26,9 +26,9 @@ final class ManifestObjects<T> implements Supplier<List<T>> {
     @Override
     public List<T> get() {
         Map<String, List<ObjectNode>> now = manifests.get();
-        Made<T> known = latest;
+        Parsed<T> known = latest;
         if (known.from != now) {
-            known = new Made<>(now, now.getOrDefault(kind, List.of()).stream().map(reader).toList());
+            known = new Parsed<>(now, now.getOrDefault(kind, List.of()).stream().map(reader).toList());
             latest = known;
         }
         return known.objects;

@@ -31,12 +31,12 @@ final class MountableSecrets {
     }
 
     /** Returns an error message if a new pod references a secret that its service account does not list; else empty. */
-    static String refusal(JsonNode account, JsonNode spec) {
+    static String violation(JsonNode account, JsonNode spec) {
         return enforced(account) ? new MountableSecrets(account).ofPod(spec) : "";
     }
 
-    /** Like {@link #refusal}, for ephemeral containers added to an existing pod. */
-    static String refusalOfEphemeral(JsonNode account, JsonNode spec) {
+    /** Like {@link #violation}, for ephemeral containers added to an existing pod. */
+    static String ephemeralViolation(JsonNode account, JsonNode spec) {
         return enforced(account)
                 ? new MountableSecrets(account).ofContainers(spec.path("ephemeralContainers"), "ephemeral container")
                 : "";

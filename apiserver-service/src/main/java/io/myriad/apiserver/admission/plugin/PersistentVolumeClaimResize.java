@@ -45,14 +45,14 @@ final class PersistentVolumeClaimResize implements AdmissionPlugin {
             return;
         }
         if (!old.path("status").path("phase").stringValue("").equals("Bound")) {
-            throw refusal(attributes, "Only bound persistent volume claims can be expanded");
+            throw forbidden(attributes, "Only bound persistent volume claims can be expanded");
         }
         String storageClass = storageClass(claim);
         ObjectNode found = storageClass.isEmpty() || !storageClass.equals(storageClass(old))
                 ? null
                 : lookup.cached(CLASSES, "", storageClass);
         if (!allows(found)) {
-            throw refusal(attributes, "only dynamically provisioned pvc can be resized and the storageclass that"
+            throw forbidden(attributes, "only dynamically provisioned pvc can be resized and the storageclass that"
                     + " provisions the pvc must support resize");
         }
     }
@@ -71,7 +71,7 @@ final class PersistentVolumeClaimResize implements AdmissionPlugin {
         return old.isEmpty() ? claim.path("spec").path("storageClassName").stringValue("") : old;
     }
 
-    private static StatusException refusal(Attributes attributes, String why) {
+    private static StatusException forbidden(Attributes attributes, String why) {
         return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
     }
 }

@@ -28,7 +28,7 @@ public record PluginChoice(Collection<String> enabled, Collection<String> disabl
 
     private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs");
     /** Upstream plugin names for which this server has no plugin. */
-    static final Set<String> ELSEWHERE = Set.of("AlwaysDeny", "EventRateLimit", "ExtendedResourceToleration",
+    static final Set<String> UNSUPPORTED = Set.of("AlwaysDeny", "EventRateLimit", "ExtendedResourceToleration",
             "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology",
             "NamespaceAutoProvision", "NamespaceExists", "NodeDeclaredFeatureValidator",
             "OwnerReferencesPermissionEnforcement", "PodGroupProtection", "PodNodeSelector",
@@ -48,14 +48,14 @@ public record PluginChoice(Collection<String> enabled, Collection<String> disabl
                 throw new IllegalArgumentException(
                         "--enable-admission-plugins and --disable-admission-plugins both name \"" + name + "\"");
             }
-            if (ELSEWHERE.contains(name)) {
+            if (UNSUPPORTED.contains(name)) {
                 throw new IllegalArgumentException("--enable-admission-plugins: \"" + name
                         + "\" is not supported; there are " + names);
             }
             requireKnown("--enable-admission-plugins", name, names);
         }
         for (String name : disabled) {
-            if (!ELSEWHERE.contains(name)) {
+            if (!UNSUPPORTED.contains(name)) {
                 requireKnown("--disable-admission-plugins", name, names);
             }
         }
@@ -68,7 +68,7 @@ public record PluginChoice(Collection<String> enabled, Collection<String> disabl
         }
     }
 
-    boolean runs(AdmissionPlugin plugin) {
+    boolean isEnabled(AdmissionPlugin plugin) {
         return !disabled.contains(plugin.name())
                 && (!OFF_BY_DEFAULT.contains(plugin.name()) || enabled.contains(plugin.name()));
     }

@@ -57,7 +57,7 @@ final class PodResizeValidator implements AdmissionPlugin {
         }
         ObjectNode found = node(node);
         if (found == null) {
-            throw refused(attributes, "node \"" + node + "\" not found");
+            throw forbidden(attributes, "node \"" + node + "\" not found");
         }
         JsonNode allocatable = found.path("status").path("allocatable");
         List<String> lacking = new ArrayList<>();
@@ -68,7 +68,7 @@ final class PodResizeValidator implements AdmissionPlugin {
             }
         });
         if (!lacking.isEmpty()) {
-            throw refused(attributes,
+            throw forbidden(attributes,
                     "node didn't have enough allocatable resources: " + String.join("; ", lacking));
         }
     }
@@ -82,7 +82,7 @@ final class PodResizeValidator implements AdmissionPlugin {
         return Long.toString(name.equals("cpu") ? amount.milliValue() : amount.value());
     }
 
-    private static StatusException refused(Attributes attributes, String why) {
+    private static StatusException forbidden(Attributes attributes, String why) {
         return new StatusException(Status.forbidden("pods", attributes.name(), why));
     }
 }

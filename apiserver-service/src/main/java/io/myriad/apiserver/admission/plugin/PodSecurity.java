@@ -25,8 +25,8 @@ import io.myriad.apiserver.admission.plugin.PodSecurityPolicy.Standard;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
- * Enforces the pod security level of the namespace's labels. Workload templates only cause warnings. Decisions are recorded
- * in audit annotations.
+ * Enforces the pod security level of the namespace's labels. Workload templates only cause warnings. Decisions are
+ * recorded in audit annotations.
  */
 final class PodSecurity implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
@@ -89,7 +89,7 @@ final class PodSecurity implements AdmissionPlugin {
         PodSecurityPolicy policy = policy(attributes.namespace());
         if (policy.isPrivileged()) {
             annotate(attributes, "enforce-policy", Standard.PRIVILEGED.toString());
-        } else if (attributes.operation() == Operation.CREATE || matters(pod, attributes.oldObject())) {
+        } else if (attributes.operation() == Operation.CREATE || isSignificantUpdate(pod, attributes.oldObject())) {
             evaluate(attributes, policy, pod.path("metadata"), pod.path("spec"), true);
         }
     }
@@ -103,7 +103,7 @@ final class PodSecurity implements AdmissionPlugin {
     }
 
     /** Whether a pod write is significant for the checks. Other updates stay allowed after a policy is tightened. */
-    private static boolean matters(ObjectNode pod, @Nullable ObjectNode old) {
+    private static boolean isSignificantUpdate(ObjectNode pod, @Nullable ObjectNode old) {
         if (old == null) {
             return true;
         }
@@ -195,15 +195,15 @@ final class PodSecurity implements AdmissionPlugin {
         Standard previous = settings.policy(before).enforced();
         boolean relaxed = now.version().equals(previous.version()) && now.level().compareTo(previous.level()) <= 0;
         if (now.level() != PodSecurityLevel.PRIVILEGED && !relaxed) {
-            existing(attributes, now);
+            warnAboutExistingPods(attributes, now);
         }
     }
 
     /**
      * Warns about existing pods that violate the new level: one warning per set of failed checks, naming the first pod.
      */
-    private void existing(Attributes attributes, Standard enforced) {
-        List<ObjectNode> pods = ordered(lookup.select(PODS, attributes.name(), "", ""));
+    private void warnAboutExistingPods(Attributes attributes, Standard enforced) {
+        List<ObjectNode> pods = prioritizePods(lookup.select(PODS, attributes.name(), "", ""));
         Map<String, TreeSet<String>> names = new TreeMap<>();
         for (ObjectNode pod : pods.subList(0, Math.min(pods.size(), MAX_PODS))) {
             List<String> why = enforced.violations(pod.path("metadata"), pod.path("spec")).stream()
@@ -229,7 +229,7 @@ final class PodSecurity implements AdmissionPlugin {
     }
 
     /** Moves one pod of each controller to the front, since its other pods most likely have the same spec. */
-    private List<ObjectNode> ordered(List<ObjectNode> pods) {
+    private List<ObjectNode> prioritizePods(List<ObjectNode> pods) {
         List<ObjectNode> first = new ArrayList<>();
         List<ObjectNode> further = new ArrayList<>();
         Set<String> controllers = new HashSet<>();

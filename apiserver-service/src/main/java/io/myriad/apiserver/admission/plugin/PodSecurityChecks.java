@@ -36,7 +36,7 @@ final class PodSecurityChecks {
     private static final String CONTAINER_SECCOMP = "container.seccomp.security.alpha.kubernetes.io/";
     private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
     /** Marks a violation by a boolean field, which has no value to report. */
-    private static final List<String> YES = List.of("");
+    private static final List<String> FLAG_SET = List.of("");
 
     private final int version;
     private final JsonNode metadata;
@@ -60,10 +60,8 @@ final class PodSecurityChecks {
      * @param containers the names of the containers that have it
      * @param values the offending values, sorted
      */
-    private record Found(boolean pod, List<String> containers, Set<String> values) {
-        boolean nowhere() {
-            return !pod && containers.isEmpty();
-        }
+    private record Locations(boolean pod, List<String> containers, Set<String> values) {
+        boolean isEmpty() { return !pod && containers.isEmpty(); }
 
         String who() {
             return (pod ? "pod" : "") + (pod && !containers.isEmpty() ? " and " : "")
@@ -94,7 +92,7 @@ final class PodSecurityChecks {
     private void baseline(boolean more) {
         appArmor();
         if (!more || version < 22) {
-            Found found = inContainers(container -> others(added(container), CAPABILITIES));
+            Locations found = inContainers(container -> others(added(container), CAPABILITIES));
             report(found, "non-default capabilities",
                     " must not include " + quoted(found.values) + " in securityContext.capabilities.add");
         }
@@ -103,26 +101,26 @@ final class PodSecurityChecks {
             List<String> names = volumes("hostPath"::equals);
             report(names, "hostPath volumes", several("volume", names) + " " + quoted(names));
         }
-        Found ports = inContainers(container -> container.path("ports").valueStream()
+        Locations ports = inContainers(container -> container.path("ports").valueStream()
                 .map(port -> port.path("hostPort").intValue(0)).filter(port -> port != 0).map(String::valueOf)
                 .toList());
         report(ports, "hostPort", uses(ports.containers) + several("hostPort", ports.values) + " "
                 + String.join(", ", ports.values));
         if (version >= 34) {
-            Found hosts = inContainers(PodSecurityChecks::hosts);
+            Locations hosts = inContainers(PodSecurityChecks::hosts);
             report(hosts, "probe or lifecycle host", uses(hosts.containers)
                     + several("probe or lifecycle host", hosts.values) + " " + quoted(hosts.values));
         }
         report(inContainers(container -> flag(container.path("securityContext").path("privileged"))), "privileged",
                 " must not set securityContext.privileged=true");
-        if (!ownUsers() && (!more || version < 35)) {
+        if (!usesUserNamespace() && (!more || version < 35)) {
             procMount();
         }
         seLinux();
         if (version < 19) {
             seccompAnnotations();
         } else if (!more) {
-            Found found = inContexts(context -> wrongProfile(context, "seccompProfile"));
+            Locations found = inContexts(context -> wrongProfile(context, "seccompProfile"));
             report(found, "seccompProfile",
                     " must not set securityContext.seccompProfile.type to " + quoted(found.values));
         }
@@ -138,7 +136,7 @@ final class PodSecurityChecks {
         boolean windows = version >= 25 && spec.path("os").path("name").asString("").equals("windows");
         if (version >= 8 && !windows) {
             report(inContainers(container -> container.path("securityContext").path("allowPrivilegeEscalation")
-                    .booleanValue(true) ? YES : List.of()), "allowPrivilegeEscalation != false",
+                    .booleanValue(true) ? FLAG_SET : List.of()), "allowPrivilegeEscalation != false",
                     " must set securityContext.allowPrivilegeEscalation=false");
         }
         if (version >= 22 && !windows) {
@@ -154,16 +152,17 @@ final class PodSecurityChecks {
         report(names, "restricted volume types", several("volume", names) + " " + quoted(names)
                 + (names.size() == 1 ? " uses " : " use ") + several("restricted volume type", types) + " "
                 + quoted(types));
-        if (!ownUsers()) {
-            demanded("runAsNonRoot != true", "runAsNonRoot", set -> set.booleanValue(false) ? List.of() : YES,
+        if (!usesUserNamespace()) {
+            requireInEveryContext("runAsNonRoot != true", "runAsNonRoot",
+                    set -> set.booleanValue(false) ? List.of() : FLAG_SET,
                     values -> "securityContext.runAsNonRoot=false", "securityContext.runAsNonRoot=true");
             if (version >= 23) {
-                report(inContexts(context -> context.path("runAsUser").longValue(1) == 0 ? YES : List.of()),
+                report(inContexts(context -> context.path("runAsUser").longValue(1) == 0 ? FLAG_SET : List.of()),
                         "runAsUser=0", " must not set runAsUser=0");
             }
         }
         if (version >= 19 && !windows) {
-            demanded("seccompProfile", "seccompProfile",
+            requireInEveryContext("seccompProfile", "seccompProfile",
                     set -> others(List.of(set.path("type").asString("")), PROFILES),
                     values -> "securityContext.seccompProfile.type to " + quoted(values),
                     "securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"");
@@ -171,7 +170,7 @@ final class PodSecurityChecks {
     }
 
     /** Whether the pod runs in a user namespace ({@code hostUsers: false}), which relaxes some checks. */
-    private boolean ownUsers() {
+    private boolean usesUserNamespace() {
         return version >= 35 && !spec.path("hostUsers").booleanValue(true);
     }
 
@@ -201,14 +200,14 @@ final class PodSecurityChecks {
     }
 
     private void procMount() {
-        Found found = inContainers(container -> others(
+        Locations found = inContainers(container -> others(
                 List.of(container.path("securityContext").path("procMount").asString("Default")), Set.of("Default")));
         report(found, "procMount", " must not set securityContext.procMount to " + quoted(found.values));
     }
 
     private void seLinux() {
         Set<String> types = new TreeSet<>();
-        Found found = inContexts(context -> {
+        Locations found = inContexts(context -> {
             JsonNode options = context.path("seLinuxOptions");
             String type = options.path("type").asString("");
             List<String> wrong = new ArrayList<>();
@@ -262,10 +261,10 @@ final class PodSecurityChecks {
                 annotations.add(key + "=\"" + profile + "\"");
             }
         });
-        Found found = inContexts(context -> wrongProfile(context, "appArmorProfile"));
+        Locations found = inContexts(context -> wrongProfile(context, "appArmorProfile"));
         List<String> values = new ArrayList<>(found.values);
         values.addAll(annotations);
-        String who = found.who() + (found.nowhere() || annotations.isEmpty() ? "" : " and ")
+        String who = found.who() + (found.isEmpty() || annotations.isEmpty() ? "" : " and ")
                 + (annotations.isEmpty() ? "" : several("annotation", annotations));
         report(values, several("forbidden AppArmor profile", values),
                 who + " must not set AppArmor profile type to " + quoted(values));
@@ -277,14 +276,15 @@ final class PodSecurityChecks {
     }
 
     private void capabilities() {
-        Found keeping = inContainers(container -> container.path("securityContext").path("capabilities").path("drop")
-                .valueStream().anyMatch(one -> one.asString("").equals("ALL")) ? List.of() : YES);
-        Found adding = inContainers(container -> others(added(container), Set.of("NET_BIND_SERVICE")));
+        Locations keeping = inContainers(
+                container -> container.path("securityContext").path("capabilities").path("drop")
+                        .valueStream().anyMatch(one -> one.asString("").equals("ALL")) ? List.of() : FLAG_SET);
+        Locations adding = inContainers(container -> others(added(container), Set.of("NET_BIND_SERVICE")));
         List<String> details = new ArrayList<>();
-        if (!keeping.nowhere()) {
+        if (!keeping.isEmpty()) {
             details.add(keeping.who() + " must set securityContext.capabilities.drop=[\"ALL\"]");
         }
-        if (!adding.nowhere()) {
+        if (!adding.isEmpty()) {
             details.add(adding.who() + " must not include " + quoted(adding.values)
                     + " in securityContext.capabilities.add");
         }
@@ -303,14 +303,14 @@ final class PodSecurityChecks {
      * @param bad returns the forbidden values of the field, if any
      * @param wrong builds the message for the forbidden values
      */
-    private void demanded(String reason, String field, Function<JsonNode, List<String>> bad,
+    private void requireInEveryContext(String reason, String field, Function<JsonNode, List<String>> bad,
             Function<Set<String>, String> wrong, String right) {
-        Found found = inContexts(context -> isSet(context, field) ? bad.apply(context.path(field)) : List.of());
-        if (!found.nowhere()) {
+        Locations found = inContexts(context -> isSet(context, field) ? bad.apply(context.path(field)) : List.of());
+        if (!found.isEmpty()) {
             report(found, reason, " must not set " + wrong.apply(found.values));
         } else if (!isSet(spec.path("securityContext"), field)) {
-            Found missing = inContainers(
-                    container -> isSet(container.path("securityContext"), field) ? List.of() : YES);
+            Locations missing = inContainers(
+                    container -> isSet(container.path("securityContext"), field) ? List.of() : FLAG_SET);
             report(missing.containers, reason, "pod or " + missing.who() + " must set " + right);
         }
     }
@@ -320,7 +320,7 @@ final class PodSecurityChecks {
     }
 
     private static List<String> flag(JsonNode value) {
-        return value.booleanValue(false) ? YES : List.of();
+        return value.booleanValue(false) ? FLAG_SET : List.of();
     }
 
     private static List<String> others(List<String> values, Set<String> known) {
@@ -328,7 +328,7 @@ final class PodSecurityChecks {
     }
 
     /** @param bad returns the forbidden values of a container */
-    private Found inContainers(Function<JsonNode, List<String>> bad) {
+    private Locations inContainers(Function<JsonNode, List<String>> bad) {
         List<String> names = new ArrayList<>();
         Set<String> values = new TreeSet<>();
         for (JsonNode container : containers) {
@@ -338,15 +338,15 @@ final class PodSecurityChecks {
                 values.addAll(found);
             }
         }
-        return new Found(false, names, values);
+        return new Locations(false, names, values);
     }
 
     /** @param bad returns the forbidden values of a pod's or container's security context */
-    private Found inContexts(Function<JsonNode, List<String>> bad) {
+    private Locations inContexts(Function<JsonNode, List<String>> bad) {
         List<String> ofPod = bad.apply(spec.path("securityContext"));
-        Found found = inContainers(container -> bad.apply(container.path("securityContext")));
+        Locations found = inContainers(container -> bad.apply(container.path("securityContext")));
         found.values.addAll(ofPod);
-        return new Found(!ofPod.isEmpty(), found.containers, found.values);
+        return new Locations(!ofPod.isEmpty(), found.containers, found.values);
     }
 
     /** Returns the names of the volumes whose type is forbidden. */
@@ -357,8 +357,8 @@ final class PodSecurityChecks {
                 .map(volume -> volume.path("name").asString("")).toList();
     }
 
-    private void report(Found found, String reason, String why) {
-        if (!found.nowhere()) {
+    private void report(Locations found, String reason, String why) {
+        if (!found.isEmpty()) {
             violations.add(reason + " (" + found.who() + why + ")");
         }
     }

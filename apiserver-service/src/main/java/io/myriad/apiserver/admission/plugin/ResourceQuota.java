@@ -35,11 +35,11 @@ final class ResourceQuota implements AdmissionPlugin {
             "limits.cpu", "limits.memory");
 
     /** Resources ignored by quotas: namespaces, events, and reviews, which are not persisted. */
-    private static final Set<String> UNCOUNTED = Set.of("namespaces", "events", "events.events.k8s.io",
+    private static final Set<String> IGNORED_RESOURCES = Set.of("namespaces", "events", "events.events.k8s.io",
             "localsubjectaccessreviews.authorization.k8s.io");
 
-    private final IndexedInformer<QuotaCounter.Counted> quotas;
-    private final QuotaCounter counter;
+    private final IndexedInformer<QuotaAccessor.Quota> quotas;
+    private final QuotaAccessor counter;
     private final LimitedResources limited;
     private final ReentrantLock[] locks = new ReentrantLock[LOCKS];
 
@@ -48,7 +48,7 @@ final class ResourceQuota implements AdmissionPlugin {
      * @param counter updates the usage in their status
      * @param limited the resources that require a covering quota
      */
-    ResourceQuota(IndexedInformer<QuotaCounter.Counted> quotas, QuotaCounter counter, LimitedResources limited) {
+    ResourceQuota(IndexedInformer<QuotaAccessor.Quota> quotas, QuotaAccessor counter, LimitedResources limited) {
         this.quotas = quotas;
         this.counter = counter;
         this.limited = limited;
@@ -68,7 +68,7 @@ final class ResourceQuota implements AdmissionPlugin {
         if (object == null || attributes.namespace().isEmpty() || !counts(attributes)) {
             return;
         }
-        List<QuotaCounter.Counted> applying = quotas.byIndex(attributes.namespace());
+        List<QuotaAccessor.Quota> applying = quotas.byIndex(attributes.namespace());
         if (applying.isEmpty() && limited.limits().isEmpty()) {
             return;
         }
@@ -87,7 +87,7 @@ final class ResourceQuota implements AdmissionPlugin {
     private static boolean counts(Attributes attributes) {
         String resource = attributes.resource().groupResource();
         return switch (attributes.operation()) {
-            case CREATE -> attributes.subresource().isEmpty() && !UNCOUNTED.contains(resource);
+            case CREATE -> attributes.subresource().isEmpty() && !IGNORED_RESOURCES.contains(resource);
             case UPDATE -> attributes.subresource().equals("resize") || attributes.subresource().isEmpty()
                     && (ObjectUsage.isMeasured(resource)
                             || resource.equals("pods")
@@ -100,16 +100,16 @@ final class ResourceQuota implements AdmissionPlugin {
         return pod != null && QuotaScopes.isTerminating(pod.path("spec"));
     }
 
-    private void charge(Attributes attributes, ObjectNode object, List<QuotaCounter.Counted> applying) {
+    private void charge(Attributes attributes, ObjectNode object, List<QuotaAccessor.Quota> applying) {
         String resource = attributes.resource().groupResource();
         Map<String, Quantity> usage = ObjectUsage.of(resource, object);
         ObjectNode old = attributes.oldObject();
         Map<String, Quantity> growth = old == null ? usage : growth(usage, ObjectUsage.of(resource, old));
         // A quota whose scope the object newly enters is charged the full usage, not just the delta.
-        Function<QuotaCounter.Counted, Map<String, Quantity>> charged = quota -> old != null
+        Function<QuotaAccessor.Quota, Map<String, Quantity>> charged = quota -> old != null
                 && QuotaScopes.match(quota.object().path("spec"), resource, old) ? growth : usage;
-        List<QuotaCounter.Counted> fitting = new ArrayList<>();
-        for (QuotaCounter.Counted quota : applying) {
+        List<QuotaAccessor.Quota> fitting = new ArrayList<>();
+        for (QuotaAccessor.Quota quota : applying) {
             if (QuotaScopes.match(quota.object().path("spec"), resource, object)) {
                 fitting.add(quota);
             }
@@ -117,15 +117,15 @@ final class ResourceQuota implements AdmissionPlugin {
         String missing = fitting.stream().map(charged).anyMatch(amounts -> !amounts.isEmpty())
                 || fitting.isEmpty() && !growth.isEmpty()
                         ? limited.missing(resource, object, usage,
-                                fitting.stream().map(QuotaCounter.Counted::object).toList())
+                                fitting.stream().map(QuotaAccessor.Quota::object).toList())
                         : "";
         if (!missing.isEmpty()) {
-            throw refused(attributes, missing);
+            throw forbidden(attributes, missing);
         }
         // Check all quotas before charging any, so that a rejection leaves their usage unchanged.
-        for (QuotaCounter.Counted quota : fitting) {
+        for (QuotaAccessor.Quota quota : fitting) {
             // The cached quota may be stale. A write detects that by a conflict; a dry run must read from the store.
-            QuotaCounter.Counted now = attributes.dryRun() ? counter.reread(quota) : counter.newest(quota);
+            QuotaAccessor.Quota now = attributes.dryRun() ? counter.reread(quota) : counter.latest(quota);
             if (now != null) {
                 check(attributes, object, now, charged.apply(quota));
             }
@@ -133,8 +133,8 @@ final class ResourceQuota implements AdmissionPlugin {
         if (attributes.dryRun()) {
             return;
         }
-        for (QuotaCounter.Counted quota : fitting) {
-            write(attributes, object, counter.newest(quota), charged.apply(quota));
+        for (QuotaAccessor.Quota quota : fitting) {
+            write(attributes, object, counter.latest(quota), charged.apply(quota));
         }
     }
 
@@ -146,15 +146,15 @@ final class ResourceQuota implements AdmissionPlugin {
         return result;
     }
 
-    private void write(Attributes attributes, ObjectNode object, QuotaCounter.Counted quota,
+    private void write(Attributes attributes, ObjectNode object, QuotaAccessor.Quota quota,
             Map<String, Quantity> usage) {
-        QuotaCounter.Counted current = quota;
+        QuotaAccessor.Quota current = quota;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Map<String, Quantity> added = check(attributes, object, current, usage);
             if (added.isEmpty() || counter.add(current, added)) {
                 return;
             }
-            QuotaCounter.Counted again = counter.reread(current);
+            QuotaAccessor.Quota again = counter.reread(current);
             if (again == null) {
                 return;
             }
@@ -165,7 +165,7 @@ final class ResourceQuota implements AdmissionPlugin {
     }
 
     /** Returns the usage to charge to the quota, or throws if that would exceed it. */
-    private static Map<String, Quantity> check(Attributes attributes, ObjectNode object, QuotaCounter.Counted quota,
+    private static Map<String, Quantity> check(Attributes attributes, ObjectNode object, QuotaAccessor.Quota quota,
             Map<String, Quantity> usage) {
         JsonNode status = quota.object().path("status");
         Map<String, Quantity> added = new TreeMap<>();
@@ -192,11 +192,11 @@ final class ResourceQuota implements AdmissionPlugin {
             }
         });
         if (!unknown.isEmpty()) {
-            throw refused(attributes, "status unknown for quota: " + quota.name() + ", resources: "
+            throw forbidden(attributes, "status unknown for quota: " + quota.name() + ", resources: "
                     + String.join(",", unknown));
         }
         if (!exceeded.isEmpty()) {
-            throw refused(attributes, "exceeded quota: " + quota.name() + ", requested: "
+            throw forbidden(attributes, "exceeded quota: " + quota.name() + ", requested: "
                     + shown(exceeded, name -> String.valueOf(usage.get(name))) + ", used: "
                     + shown(exceeded, name -> status.path("used").path(name).asString()) + ", limited: "
                     + shown(exceeded, name -> status.path("hard").path(name).asString()));
@@ -215,7 +215,7 @@ final class ResourceQuota implements AdmissionPlugin {
             }
         }
         if (!missing.isEmpty()) {
-            throw refused(attributes, "failed quota: " + quota + ": must specify " + String.join("; ", missing));
+            throw forbidden(attributes, "failed quota: " + quota + ": must specify " + String.join("; ", missing));
         }
     }
 
@@ -244,7 +244,7 @@ final class ResourceQuota implements AdmissionPlugin {
         return String.join(",", names.stream().map(name -> name + "=" + text.of(name)).toList());
     }
 
-    private static StatusException refused(Attributes attributes, String why) {
+    private static StatusException forbidden(Attributes attributes, String why) {
         return new StatusException(
                 Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
     }

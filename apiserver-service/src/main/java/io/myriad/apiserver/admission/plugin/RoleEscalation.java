@@ -62,14 +62,14 @@ final class RoleEscalation implements AdmissionPlugin {
     private void role(Attributes write, ObjectNode role) {
         // An escalate permission restricted by resourceNames does not apply to creates.
         String name = write.operation() == Operation.CREATE ? "" : write.name();
-        if (may(write, "escalate", write.resource().resource(), name)) {
+        if (isAuthorized(write, "escalate", write.resource().resource(), name)) {
             return;
         }
         requireHeld(write, role.path("rules"));
         ObjectNode old = write.oldObject();
         boolean aggregates = aggregates(role) || old != null && aggregates(old);
         if (aggregates && !rbac.escalations(write.user(), write.namespace(), EVERYTHING).isEmpty()) {
-            throw refusal(write, "must have cluster-admin privileges to use the aggregationRule");
+            throw forbidden(write, "must have cluster-admin privileges to use the aggregationRule");
         }
     }
 
@@ -82,7 +82,7 @@ final class RoleEscalation implements AdmissionPlugin {
         boolean cluster = reference.path("kind").stringValue("").equals("ClusterRole");
         GroupVersionResource roles = cluster ? CLUSTER_ROLES : ROLES;
         String name = reference.path("name").stringValue("");
-        if (may(write, "bind", roles.resource(), name)) {
+        if (isAuthorized(write, "bind", roles.resource(), name)) {
             return;
         }
         // Binding a role that does not exist yet would grant any rules added to it later.
@@ -93,7 +93,7 @@ final class RoleEscalation implements AdmissionPlugin {
         requireHeld(write, role.path("rules"));
     }
 
-    private boolean may(Attributes write, String verb, String resource, String name) {
+    private boolean isAuthorized(Attributes write, String verb, String resource, String name) {
         return authorizer.authorize(new Authorizer.Attributes(write.user(), verb, write.namespace(), GROUP, "*",
                 resource, "", name, "", "")).allowed();
     }
@@ -102,12 +102,12 @@ final class RoleEscalation implements AdmissionPlugin {
         List<String> missing = rbac.escalations(write.user(), write.namespace(), rules);
         if (!missing.isEmpty()) {
             String groups = String.join(" ", write.user().groups().stream().map(group -> '"' + group + '"').toList());
-            throw refusal(write, "user \"" + write.user().name() + "\" (groups=[" + groups
+            throw forbidden(write, "user \"" + write.user().name() + "\" (groups=[" + groups
                     + "]) is attempting to grant RBAC permissions not currently held:\n" + String.join("\n", missing));
         }
     }
 
-    private static StatusException refusal(Attributes write, String why) {
+    private static StatusException forbidden(Attributes write, String why) {
         return new StatusException(Status.forbidden(write.resource().groupResource(), write.name(), why));
     }
 }

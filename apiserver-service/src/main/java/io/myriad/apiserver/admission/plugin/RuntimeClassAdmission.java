@@ -52,7 +52,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         JsonNode overhead = found.path("overhead").path("podFixed");
         if (!overhead.isEmpty()) {
             if (spec.has("overhead") && !same(spec.path("overhead"), overhead)) {
-                throw refused(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+                throw forbidden(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
             }
             spec.set("overhead", overhead.deepCopy());
         }
@@ -64,7 +64,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
             ObjectNode selector = spec.withObjectProperty("nodeSelector");
             JsonNode own = selector.get(label.getKey());
             if (own != null && !own.equals(label.getValue())) {
-                throw refused(podName, "conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
+                throw forbidden(podName, "conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
                         + label.getValue().asString() + "; pod.spec.nodeSelector[" + label.getKey() + "] = "
                         + own.asString());
             }
@@ -87,10 +87,10 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         ObjectNode found = find(pod, attributes.name());
         JsonNode overhead = found == null ? pod.path("spec").path("none") : found.path("overhead").path("podFixed");
         if (overhead.isEmpty()) {
-            throw refused(attributes.name(), "Pod Overhead set without corresponding RuntimeClass defined Overhead");
+            throw forbidden(attributes.name(), "Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
         if (!same(pod.path("spec").path("overhead"), overhead)) {
-            throw refused(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+            throw forbidden(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
         }
     }
 
@@ -105,7 +105,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
             found = lookup.current(CLASSES, "", name);
         }
         if (found == null) {
-            throw refused(podName, "RuntimeClass \"" + name + "\" not found");
+            throw forbidden(podName, "RuntimeClass \"" + name + "\" not found");
         }
         return found;
     }
@@ -116,7 +116,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
                         Quantity.parse(other.path(amount.getKey()).asString())));
     }
 
-    private static StatusException refused(String podName, String why) {
+    private static StatusException forbidden(String podName, String why) {
         return new StatusException(Status.forbidden("pods", podName, "pod rejected: " + why));
     }
 }

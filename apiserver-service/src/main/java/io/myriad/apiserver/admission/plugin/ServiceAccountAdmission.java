@@ -144,8 +144,8 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
             return;
         }
         String why = switch (attributes.subresource()) {
-            case "" -> attributes.operation() == Operation.CREATE ? refusal(attributes.namespace(), pod) : "";
-            case "ephemeralcontainers" -> MountableSecrets.refusalOfEphemeral(
+            case "" -> attributes.operation() == Operation.CREATE ? forbidden(attributes.namespace(), pod) : "";
+            case "ephemeralcontainers" -> MountableSecrets.ephemeralViolation(
                     requiredAccount(attributes.namespace(), pod), pod.path("spec"));
             default -> "";
         };
@@ -154,9 +154,9 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
         }
     }
 
-    private String refusal(String namespace, ObjectNode pod) {
+    private String forbidden(String namespace, ObjectNode pod) {
         if (!Pods.isMirror(pod)) {
-            return MountableSecrets.refusal(requiredAccount(namespace, pod), pod.path("spec"));
+            return MountableSecrets.violation(requiredAccount(namespace, pod), pod.path("spec"));
         }
         if (!pod.path("spec").path("serviceAccountName").stringValue("").isEmpty()) {
             return "a mirror pod may not reference service accounts";

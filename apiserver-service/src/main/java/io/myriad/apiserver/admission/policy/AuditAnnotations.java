@@ -47,8 +47,8 @@ final class AuditAnnotations {
                     values.computeIfAbsent(policy + "/" + annotation.key(), first -> new LinkedHashSet<>())
                             .add(value.substring(0, Math.min(MAX_CHARACTERS, value.length())));
                 }
-            } catch (Expression.Failure failure) {
-                failed.add(failure);
+            } catch (Expression.Failure e) {
+                failed.add(e);
             }
         }
         return failed;

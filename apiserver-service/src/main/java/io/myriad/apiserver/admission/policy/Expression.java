@@ -31,8 +31,8 @@ record Expression(String text, AdmissionExpression program) {
     Object evaluate(Map<String, Object> inputs, CostBudget budget) {
         try {
             return program.evaluate(inputs, budget);
-        } catch (IllegalStateException failure) {
-            throw failure(failure);
+        } catch (IllegalStateException e) {
+            throw failure(e);
         }
     }
 
@@ -52,8 +52,8 @@ record Expression(String text, AdmissionExpression program) {
         Object value = evaluate(inputs, budget);
         try {
             return AdmissionExpression.patch(value);
-        } catch (IllegalStateException unfit) {
-            throw new Failure(String.valueOf(unfit.getMessage()));
+        } catch (IllegalStateException e) {
+            throw new Failure(String.valueOf(e.getMessage()));
         }
     }
 

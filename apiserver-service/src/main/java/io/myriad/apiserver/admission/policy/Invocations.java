@@ -61,9 +61,9 @@ public final class Invocations {
     }
 
     /** Whether the resource rules of any policy match the request, regardless of its objects. */
-    boolean isAbout(AdmissionPlugin.Attributes write) {
+    boolean matchesRules(AdmissionPlugin.Attributes write) {
         for (Policy policy : policies(write)) {
-            if (matcher.isAbout(policy.constraints(), write)) {
+            if (matcher.matchesRules(policy.constraints(), write)) {
                 return true;
             }
         }
@@ -90,7 +90,7 @@ public final class Invocations {
             List<Binding> own = all.stream().filter(binding -> binding.policy().equals(policy.name())).toList();
             AdmittedObjects.Version version = own.isEmpty() ? null : matcher.version(policy.constraints(), write);
             if (version != null) {
-                own.stream().filter(binding -> matcher.isFor(binding.constraints(), write))
+                own.stream().filter(binding -> matcher.matchesBinding(binding.constraints(), write))
                         .forEach(binding -> add(policy, binding, version, write, found));
             }
         }
@@ -103,9 +103,9 @@ public final class Invocations {
             for (ObjectNode parameter : parameters.of(policy, binding, write)) {
                 found.add(new Invocation(policy, binding, version, parameter, ""));
             }
-        } catch (Parameters.Unusable unusable) {
+        } catch (Parameters.UnresolvedException e) {
             found.add(new Invocation(policy, binding, version, null,
-                    "failed to configure binding: " + unusable.getMessage()));
+                    "failed to configure binding: " + e.getMessage()));
         }
     }
 
@@ -118,8 +118,8 @@ public final class Invocations {
                 AuthorizerFunctions.variables(new UserAccess(authorizer, write.user()),
                         write.resource().group(), write.resource().resource(), write.subresource(), write.namespace(),
                         write.name()));
-        inputs.put("object", value(objects.shown(write.object(), write, version)));
-        inputs.put("oldObject", value(objects.shown(write.oldObject(), write, version)));
+        inputs.put("object", value(objects.toMatchedVersion(write.object(), write, version)));
+        inputs.put("oldObject", value(objects.toMatchedVersion(write.oldObject(), write, version)));
         inputs.put("request", value(request));
         JsonNode namespace = inNamespace ? matcher.namespace(write.namespace()) : null;
         inputs.put("namespaceObject", value(namespace));

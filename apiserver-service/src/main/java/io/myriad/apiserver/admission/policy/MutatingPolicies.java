@@ -57,11 +57,11 @@ public final class MutatingPolicies implements ReinvocablePlugin {
 
     @Override
     public boolean readsRenewals(AdmissionPlugin.Attributes write) {
-        return invocations.isAbout(write);
+        return invocations.matchesRules(write);
     }
 
     @Override
-    public void admit(AdmissionPlugin.Attributes write, Reinvocation.Turn turn) {
+    public void admit(AdmissionPlugin.Attributes write, Reinvocation.PluginState turn) {
         if (write.operation() == Operation.DELETE) {
             return; // there is no object to mutate
         }
@@ -83,13 +83,13 @@ public final class MutatingPolicies implements ReinvocablePlugin {
     }
 
     private static void fail(Invocation invocation, String why, StatusReason reason, List<Failure> failures) {
-        if (!invocation.policy().mayFail()) {
+        if (!invocation.policy().ignoresFailure()) {
             failures.add(new Failure("policy '" + invocation.policy().name() + "' with binding '"
                     + invocation.binding().name() + "' denied request: " + why, reason));
         }
     }
 
-    private void run(Invocation invocation, AdmissionPlugin.Attributes write, Reinvocation.Turn turn,
+    private void run(Invocation invocation, AdmissionPlugin.Attributes write, Reinvocation.PluginState turn,
             List<Failure> failures) {
         Program program = invocation.policy().program();
         Key key = Key.of(invocation);
@@ -99,22 +99,22 @@ public final class MutatingPolicies implements ReinvocablePlugin {
             if (!program.applies(inputs)) {
                 return;
             }
-        } catch (Expression.Failure failure) {
-            fail(invocation, String.valueOf(failure.getMessage()), StatusReason.INVALID, failures);
+        } catch (Expression.Failure e) {
+            fail(invocation, String.valueOf(e.getMessage()), StatusReason.INVALID, failures);
             return;
         }
-        if (!turn.isFor(key)) {
+        if (!turn.shouldInvoke(key)) {
             return;
         }
         boolean changed = false;
         for (Mutation mutation : program.mutations()) {
             try {
                 changed |= change(mutation, invocation, inputs, write);
-            } catch (Expression.Failure failure) {
-                fail(invocation, String.valueOf(failure.getMessage()), StatusReason.INVALID, failures);
+            } catch (Expression.Failure e) {
+                fail(invocation, String.valueOf(e.getMessage()), StatusReason.INVALID, failures);
             }
         }
-        turn.ran(key, invocation.policy().reinvoked(), changed);
+        turn.recordInvocation(key, invocation.policy().reinvokeIfNeeded(), changed);
     }
 
     /** Applies one mutation and returns whether it changed the object. */
@@ -123,14 +123,14 @@ public final class MutatingPolicies implements ReinvocablePlugin {
         AdmittedObjects objects = invocations.objects();
         AdmittedObjects.Version version = invocation.version();
         ObjectNode stored = write.object();
-        ObjectNode shown = objects.shown(stored, write, version);
+        ObjectNode shown = objects.toMatchedVersion(stored, write, version);
         if (stored == null || shown == null) {
             return false;
         }
         inputs.put("object", Invocations.value(shown));
         Map<String, Object> all = invocation.policy().program().withVariables(inputs,
                 CostBudget.ofRequest());
-        ObjectNode changed = objects.taken(mutation.apply(shown, all, objects, version), write, version);
+        ObjectNode changed = objects.toRequestVersion(mutation.apply(shown, all, objects, version), write, version);
         if (changed.equals(stored)) {
             return false;
         }

@@ -40,8 +40,8 @@ record Mutation(Expression expression, boolean merged) {
         }
         try {
             return objects.merged(object, (ObjectNode) patch, version);
-        } catch (IllegalArgumentException unfit) {
-            throw new Expression.Failure("error applying patch: " + unfit.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new Expression.Failure("error applying patch: " + e.getMessage());
         }
     }
 
@@ -50,11 +50,11 @@ record Mutation(Expression expression, boolean merged) {
         JsonNode patched;
         try {
             patched = JsonPatch.applyWhereTestsHold(object, patch);
-        } catch (StatusException unfit) {
-            throw new Expression.Failure("JSON Patch: " + unfit.status().message().replace(JsonPatch.REJECTED, ""));
+        } catch (StatusException e) {
+            throw new Expression.Failure("JSON Patch: " + e.status().message().replace(JsonPatch.REJECTED, ""));
         }
         if (patched instanceof ObjectNode tree) {
-            return objects.completedStrictly(tree, version);
+            return objects.decodeAndDefaultStrictly(tree, version);
         }
         throw new Expression.Failure("JSON Patch: patched value is not an object");
     }

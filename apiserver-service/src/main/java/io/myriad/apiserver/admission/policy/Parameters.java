@@ -18,10 +18,10 @@ import io.myriad.apiserver.storage.ObjectLookup;
 /** Finds the parameter objects of policy bindings. Thread-safe. */
 final class Parameters {
     /** The parameters of a binding cannot be resolved. */
-    static final class Unusable extends Exception {
+    static final class UnresolvedException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unusable(String message) {
+        UnresolvedException(String message) {
             super(message);
         }
     }
@@ -35,7 +35,8 @@ final class Parameters {
     }
 
     /** Returns the parameter objects; the policy is evaluated once for each. A null element means no parameters. */
-    List<@Nullable ObjectNode> of(Policy policy, Binding binding, AdmissionPlugin.Attributes write) throws Unusable {
+    List<@Nullable ObjectNode> of(Policy policy, Binding binding, AdmissionPlugin.Attributes write)
+            throws UnresolvedException {
         GroupVersionKind kind = policy.parameterKind();
         JsonNode reference = binding.parameters();
         List<@Nullable ObjectNode> found = new ArrayList<>();
@@ -43,9 +44,10 @@ final class Parameters {
             found.add(null);
             return found;
         }
-        AdmittedObjects.Place place = objects.place(kind);
+        AdmittedObjects.RestMapping place = objects.restMapping(kind);
         if (place == null) {
-            throw new Unusable("paramKind kind `" + kind.apiVersion() + ", Kind=" + kind.kind() + "` not known");
+            throw new UnresolvedException(
+                    "paramKind kind `" + kind.apiVersion() + ", Kind=" + kind.kind() + "` not known");
         }
         String namespace = namespace(place, reference, write);
         String name = reference.path("name").asString("");
@@ -63,24 +65,27 @@ final class Parameters {
             }
         }
         if (found.isEmpty() && reference.path("parameterNotFoundAction").asString("").equals("Deny")) {
-            throw new Unusable("no params found for policy binding with `Deny` parameterNotFoundAction");
+            throw new UnresolvedException("no params found for policy binding with `Deny` parameterNotFoundAction");
         }
         return found;
     }
 
-    private static String namespace(AdmittedObjects.Place place, JsonNode reference, AdmissionPlugin.Attributes write)
-            throws Unusable {
+    private static String namespace(AdmittedObjects.RestMapping place, JsonNode reference,
+            AdmissionPlugin.Attributes write)
+            throws UnresolvedException {
         String named = reference.path("namespace").asString("");
         if (!place.namespaced()) {
             if (!named.isEmpty()) {
-                throw new Unusable("paramRef.namespace must not be provided for a cluster-scoped `paramKind`");
+                throw new UnresolvedException(
+                        "paramRef.namespace must not be provided for a cluster-scoped `paramKind`");
             }
             return "";
         }
         String namespace = named.isEmpty() ? write.namespace() : named;
         if (namespace.isEmpty()) {
-            throw new Unusable("cannot use namespaced paramRef in policy binding that matches cluster-scoped "
-                    + "resources");
+            throw new UnresolvedException(
+                    "cannot use namespaced paramRef in policy binding that matches cluster-scoped "
+                            + "resources");
         }
         return namespace;
     }

@@ -13,8 +13,8 @@ import io.myriad.apiserver.admission.webhook.MatchConstraints;
 public final class Policy {
     private final String name;
     private final MatchConstraints constraints;
-    private final boolean mayFail;
-    private final boolean reinvoked;
+    private final boolean ignoresFailure;
+    private final boolean reinvokeIfNeeded;
     private final @Nullable GroupVersionKind parameterKind;
     private final JsonNode spec;
     private volatile @Nullable Program program;
@@ -23,8 +23,8 @@ public final class Policy {
         this.name = policy.path("metadata").path("name").asString("");
         this.spec = policy.path("spec");
         this.constraints = MatchConstraints.of(spec.path("matchConstraints"));
-        this.mayFail = spec.path("failurePolicy").asString("Fail").equals("Ignore");
-        this.reinvoked = spec.path("reinvocationPolicy").asString("").equals("IfNeeded");
+        this.ignoresFailure = spec.path("failurePolicy").asString("Fail").equals("Ignore");
+        this.reinvokeIfNeeded = spec.path("reinvocationPolicy").asString("").equals("IfNeeded");
         JsonNode kind = spec.path("paramKind");
         this.parameterKind = kind.isObject() ? kind(kind) : null;
     }
@@ -50,13 +50,13 @@ public final class Policy {
     }
 
     /** Whether the {@code failurePolicy} is {@code Ignore}. */
-    boolean mayFail() {
-        return mayFail;
+    boolean ignoresFailure() {
+        return ignoresFailure;
     }
 
     /** Whether the {@code reinvocationPolicy} is {@code IfNeeded}. */
-    boolean reinvoked() {
-        return reinvoked;
+    boolean reinvokeIfNeeded() {
+        return reinvokeIfNeeded;
     }
 
     /** Returns the {@code paramKind}, or null if the policy has no parameters. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import tools.jackson.databind.JsonNode;
 
@@ -42,7 +43,7 @@ record Program(List<Expression> conditions, List<Variables.Definition> variables
                 read(spec.path("mutations"), each -> Mutation.of(each, all)));
     }
 
-    private static <T> List<T> read(JsonNode list, java.util.function.Function<JsonNode, T> reader) {
+    private static <T> List<T> read(JsonNode list, Function<JsonNode, T> reader) {
         return list.valueStream().map(reader).toList();
     }
 
@@ -71,8 +72,8 @@ record Program(List<Expression> conditions, List<Variables.Definition> variables
                 if (!condition.holds(all, budget)) {
                     return false;
                 }
-            } catch (Expression.Failure failure) {
-                failures.add(String.valueOf(failure.getMessage()));
+            } catch (Expression.Failure e) {
+                failures.add(String.valueOf(e.getMessage()));
             }
         }
         if (!failures.isEmpty()) {

@@ -49,7 +49,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     @Override
     public boolean readsRenewals(Attributes write) {
-        return invocations.isAbout(write);
+        return invocations.matchesRules(write);
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
         String names = "ValidatingAdmissionPolicy '" + policy.name() + "' with binding '"
                 + invocation.binding().name() + "'";
         if (!invocation.failure().isEmpty()) {
-            if (!policy.mayFail()) {
+            if (!policy.ignoresFailure()) {
                 denied.add(new Denied(names + " denied request: " + invocation.failure(), StatusReason.INVALID));
             }
             return;
@@ -91,10 +91,10 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             if (!program.applies(inputs)) {
                 return;
             }
-        } catch (Expression.Failure failure) {
-            metrics.checked(invocation, policy.mayFail(), String.valueOf(failure.getMessage()), start);
-            if (!policy.mayFail()) {
-                act(invocation, names, 0, denial(failure), write, denied, notes);
+        } catch (Expression.Failure e) {
+            metrics.checked(invocation, policy.ignoresFailure(), String.valueOf(e.getMessage()), start);
+            if (!policy.ignoresFailure()) {
+                act(invocation, names, 0, denial(e), write, denied, notes);
             }
             return;
         }
@@ -106,9 +106,9 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             boolean ignored = false;
             try {
                 denial = program.validations().get(i).check(all, budget);
-            } catch (Expression.Failure failure) {
-                denial = denial(failure);
-                ignored = policy.mayFail();
+            } catch (Expression.Failure e) {
+                denial = denial(e);
+                ignored = policy.ignoresFailure();
             }
             if (denial != null) {
                 metrics.checked(invocation, ignored, denial.message(), start);
@@ -118,7 +118,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             }
         }
         for (Expression.Failure failure : notes.add(policy.name(), program, inputs)) {
-            if (!policy.mayFail()) {
+            if (!policy.ignoresFailure()) {
                 denied.add(new Denied(names + " denied request: " + failure.getMessage(), StatusReason.INVALID));
             }
         }

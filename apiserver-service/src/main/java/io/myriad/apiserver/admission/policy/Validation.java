@@ -43,7 +43,7 @@ record Validation(Expression condition, String message, @Nullable Expression mes
                 if (usable) {
                     return made;
                 }
-            } catch (Expression.Failure failure) {
+            } catch (Expression.Failure e) {
                 // Fall back to the static message.
             }
         }

@@ -75,9 +75,9 @@ final class Variables extends AbstractMap<String, Object> {
             try {
                 value = definition.expression.program()
                         .evaluate(new Variables(definitions, at, inputs, known, budget).withInputs(), budget);
-            } catch (IllegalStateException failure) {
+            } catch (IllegalStateException e) {
                 throw new Expression.Failure(
-                        "composited variable \"" + definition.name + "\" fails to evaluate: " + failure.getMessage());
+                        "composited variable \"" + definition.name + "\" fails to evaluate: " + e.getMessage());
             }
             known.put(definition.name, value);
         }

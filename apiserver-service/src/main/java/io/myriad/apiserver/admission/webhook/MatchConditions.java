@@ -58,10 +58,10 @@ final class MatchConditions {
                 if (!condition.expression.holds(values, budget)) {
                     return new Unmet(condition.name, false, "it is false");
                 }
-            } catch (IllegalStateException failed) {
+            } catch (IllegalStateException e) {
                 failure = failure != null
                         ? failure
-                        : new Unmet(condition.name, true, String.valueOf(failed.getMessage()));
+                        : new Unmet(condition.name, true, String.valueOf(e.getMessage()));
             }
         }
         return failure;

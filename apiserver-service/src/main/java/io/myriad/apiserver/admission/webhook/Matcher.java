@@ -40,7 +40,7 @@ public final class Matcher {
     }
 
     /** Whether the resource rules match the request, ignoring the selectors. */
-    public boolean isAbout(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
+    public boolean matchesRules(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
         return byRules(constraints.rules(), constraints.equivalent(), write) != null;
     }
 
@@ -55,7 +55,7 @@ public final class Matcher {
     }
 
     /** Whether a binding matches a request. A binding without rules matches every resource. */
-    public boolean isFor(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
+    public boolean matchesBinding(MatchConstraints constraints, AdmissionPlugin.Attributes write) {
         return (constraints.rules().isEmpty() || byRules(constraints.rules(), constraints.equivalent(), write) != null)
                 && inNamespace(constraints.namespaceSelector(), write)
                 && labelled(constraints.objectSelector(), write)
@@ -72,7 +72,7 @@ public final class Matcher {
         if (rules.isEmpty() || !equivalent) {
             return null;
         }
-        for (AdmittedObjects.Version other : objects.otherVersions(write.resource())) {
+        for (AdmittedObjects.Version other : objects.equivalentVersions(write.resource())) {
             if (matches(rules, other, write, namespaced)) {
                 return write.ofResource() ? other : new AdmittedObjects.Version(other.resource(), write.kind());
             }

@@ -14,8 +14,8 @@ import io.myriad.apiserver.admission.ReinvocablePlugin;
 import io.myriad.apiserver.admission.Reinvocation;
 
 /**
- * Calls the matching mutating webhooks one after the other. Webhooks with {@code reinvocationPolicy: IfNeeded} are called
- * again if the object was changed after them.
+ * Calls the matching mutating webhooks one after the other. Webhooks with {@code reinvocationPolicy: IfNeeded} are
+ * called again if the object was changed after them.
  */
 public final class MutatingWebhooks implements ReinvocablePlugin {
     private final WebhookDispatcher dispatcher;
@@ -38,19 +38,19 @@ public final class MutatingWebhooks implements ReinvocablePlugin {
 
     @Override
     public boolean readsRenewals(Attributes write) {
-        return dispatcher.isAbout(write);
+        return dispatcher.matchesRules(write);
     }
 
     @Override
-    public void admit(Attributes write, Reinvocation.Turn turn) {
+    public void admit(Attributes write, Reinvocation.PluginState turn) {
         for (Webhook webhook : dispatcher.webhooks(write)) {
             String key = webhook.configuration() + "/" + webhook.name();
-            AdmittedObjects.Version version = turn.isFor(key)
+            AdmittedObjects.Version version = turn.shouldInvoke(key)
                     ? dispatcher.match(webhook, write)
                     : null;
             if (version != null) {
                 boolean changed = call(webhook, write, version);
-                turn.ran(key, webhook.reinvoked(), changed);
+                turn.recordInvocation(key, webhook.reinvokeIfNeeded(), changed);
             }
         }
     }
@@ -59,7 +59,7 @@ public final class MutatingWebhooks implements ReinvocablePlugin {
     private boolean call(Webhook webhook, Attributes write, AdmittedObjects.Version version) {
         ObjectNode object = write.object();
         @Nullable
-        ObjectNode sent = objects.shown(object, write, version);
+        ObjectNode sent = objects.toMatchedVersion(object, write, version);
         long start = System.nanoTime();
         Review.Response response;
         try {
@@ -88,9 +88,9 @@ public final class MutatingWebhooks implements ReinvocablePlugin {
         JsonNode patched;
         try {
             patched = JsonPatch.apply(sent.deepCopy(), patch);
-        } catch (StatusException inapplicable) {
+        } catch (StatusException e) {
             throw new StatusException(Status.internal("admission webhook \"" + webhook.name() + "\": "
-                    + inapplicable.status().message()));
+                    + e.status().message()));
         }
         if (!(patched instanceof ObjectNode tree)) {
             throw new StatusException(Status.internal("admission webhook \"" + webhook.name()
@@ -99,6 +99,6 @@ public final class MutatingWebhooks implements ReinvocablePlugin {
         if (!write.ofResource()) {
             return tree;
         }
-        return objects.taken(objects.completed(tree, version), write, version);
+        return objects.toRequestVersion(objects.decodeAndDefault(tree, version), write, version);
     }
 }

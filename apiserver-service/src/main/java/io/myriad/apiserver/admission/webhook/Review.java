@@ -25,16 +25,16 @@ import io.myriad.apiserver.authentication.User;
 /** Creates the AdmissionReview for a webhook and validates its response. Pure. */
 public final class Review {
     /** The minimum HTTP status of a rejection; lower codes from a webhook are raised to it. */
-    private static final int MIN_REFUSAL_CODE = 400;
+    private static final int MIN_REJECTION_CODE = 400;
 
     /**
      * A webhook's response.
      *
-     * @param refusal the status of a rejection, or null if the request is allowed
+     * @param rejection the status of a rejection, or null if the request is allowed
      * @param patch the JSON patch for the object that was sent, or null
      * @param warnings the warnings for the client
      */
-    record Response(@Nullable Status refusal, @Nullable JsonNode patch, List<String> warnings) {}
+    record Response(@Nullable Status rejection, @Nullable JsonNode patch, List<String> warnings) {}
 
     private Review() {}
 
@@ -124,8 +124,8 @@ public final class Review {
         JsonNode review;
         try {
             review = JsonMapper.shared().readTree(body);
-        } catch (JacksonException broken) {
-            throw new IOException("failed to decode the response: " + broken.getOriginalMessage(), broken);
+        } catch (JacksonException e) {
+            throw new IOException("failed to decode the response: " + e.getOriginalMessage(), e);
         }
         JsonNode response = review.path("response");
         if (!response.isObject()) {
@@ -145,7 +145,7 @@ public final class Review {
         List<String> warnings = new ArrayList<>();
         response.path("warnings").forEach(warning -> warnings.add(warning.asString("")));
         if (!response.path("allowed").booleanValue(false)) {
-            return new Response(refusal(webhook.name(), response.path("status")), null, List.copyOf(warnings));
+            return new Response(rejection(webhook.name(), response.path("status")), null, List.copyOf(warnings));
         }
         return new Response(null, mutating ? patch(response, strict) : null, List.copyOf(warnings));
     }
@@ -168,12 +168,12 @@ public final class Review {
                 throw new IOException("JSON patch must be an array of operations");
             }
             return patch.isEmpty() ? null : patch;
-        } catch (IllegalArgumentException | JacksonException broken) {
-            throw new IOException("unable to decode the patch: " + broken.getMessage(), broken);
+        } catch (IllegalArgumentException | JacksonException e) {
+            throw new IOException("unable to decode the patch: " + e.getMessage(), e);
         }
     }
 
-    private static Status refusal(String webhook, JsonNode status) {
+    private static Status rejection(String webhook, JsonNode status) {
         String denied = "admission webhook \"" + webhook + "\" denied the request";
         String message = status.path("message").asString("");
         String reason = status.path("reason").asString("");
@@ -181,7 +181,7 @@ public final class Review {
                 ? denied + ": " + message
                 : !reason.isEmpty() ? denied + ": " + reason : denied + " without explanation";
         int code = status.path("code").intValue(0);
-        return new Status(Math.max(code, MIN_REFUSAL_CODE), reason(reason), text, null);
+        return new Status(Math.max(code, MIN_REJECTION_CODE), reason(reason), text, null);
     }
 
     private static StatusReason reason(String text) {

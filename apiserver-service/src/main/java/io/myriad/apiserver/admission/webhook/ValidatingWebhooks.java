@@ -38,7 +38,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
 
     @Override
     public boolean readsRenewals(Attributes write) {
-        return dispatcher.isAbout(write);
+        return dispatcher.matchesRules(write);
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
             AdmittedObjects.Version version = dispatcher.match(webhook, write);
             if (version != null) {
                 @Nullable
-                ObjectNode object = objects.shown(write.object(), write, version);
+                ObjectNode object = objects.toMatchedVersion(write.object(), write, version);
                 calls.add(() -> dispatcher.call(webhook, write, version, object, false));
             }
         }
@@ -75,12 +75,12 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
             for (Future<?> response : responses) {
                 response.get();
             }
-        } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof StatusException refusal) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StatusException refusal) {
                 throw refusal;
             }
-            throw new IllegalStateException(failure.getCause());
-        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StatusException(Status.internal("interrupted"));
         }

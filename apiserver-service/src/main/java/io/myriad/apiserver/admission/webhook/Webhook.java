@@ -14,15 +14,15 @@ import io.myriad.apiserver.client.Endpoint;
  * @param name the webhook's name
  * @param constraints its rules and selectors
  * @param conditions its match conditions
- * @param mayFail whether the {@code failurePolicy} is {@code Ignore}
+ * @param ignoresFailure whether the {@code failurePolicy} is {@code Ignore}
  * @param timeoutSeconds the timeout of a call
  * @param reviewVersion the negotiated version of AdmissionReview
- * @param reinvoked whether the {@code reinvocationPolicy} is {@code IfNeeded}; mutating webhooks only
+ * @param reinvokeIfNeeded whether the {@code reinvocationPolicy} is {@code IfNeeded}; mutating webhooks only
  * @param client the endpoint from its {@code clientConfig}
  */
 public record Webhook(String configuration, String name, MatchConstraints constraints,
-        MatchConditions conditions, boolean mayFail,
-        int timeoutSeconds, String reviewVersion, boolean reinvoked, Endpoint client) {
+        MatchConditions conditions, boolean ignoresFailure,
+        int timeoutSeconds, String reviewVersion, boolean reinvokeIfNeeded, Endpoint client) {
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
     /** The webhooks of a configuration, in its order. */

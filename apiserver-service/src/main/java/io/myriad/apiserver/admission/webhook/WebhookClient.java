@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.client.Endpoint;
 import io.myriad.apiserver.client.HttpsClients;
-import io.myriad.apiserver.client.OldCertificates;
 import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.client.X509Metrics;
 
 /**
  * Calls webhooks over HTTPS and follows redirects. Thread-safe; calls block.
  */
 public final class WebhookClient implements MeterBinder {
     /** The maximum size of a webhook's response. */
-    private static final long MAX_ANSWER_BYTES = 16L << 20;
+    private static final long MAX_RESPONSE_BYTES = 16L << 20;
     private static final int MAX_REDIRECTS = 10;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     /** The redirect codes that preserve the method and the body. */
-    private static final Set<Integer> REPEATING = Set.of(307, 308);
+    private static final Set<Integer> METHOD_PRESERVING_REDIRECTS = Set.of(307, 308);
 
     /** Sends requests to the network. */
     interface Connector {
@@ -40,12 +40,12 @@ public final class WebhookClient implements MeterBinder {
 
     private final ServiceAddresses services;
     private final Connector connector;
-    private final OldCertificates old = new OldCertificates();
+    private final X509Metrics old = new X509Metrics();
     private final HttpsClients clients = new HttpsClients(old);
 
     public WebhookClient(ServiceAddresses services) {
         this(services, (client, request) -> client.sendAsync(request,
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES)));
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES)));
     }
 
     WebhookClient(ServiceAddresses services, Connector connector) {
@@ -69,8 +69,8 @@ public final class WebhookClient implements MeterBinder {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         try {
             return follow(endpoint, url, body, deadline);
-        } catch (IOException failure) {
-            throw new IOException("Post \"" + url + "\": " + HttpsClients.reason(failure), failure);
+        } catch (IOException e) {
+            throw new IOException("Post \"" + url + "\": " + HttpsClients.reason(e), e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class WebhookClient implements MeterBinder {
                 }
                 return response.body();
             }
-            post &= REPEATING.contains(response.statusCode());
+            post &= METHOD_PRESERVING_REDIRECTS.contains(response.statusCode());
             url = redirected(url, location);
         }
         throw new IOException("stopped after " + MAX_REDIRECTS + " redirects");
@@ -99,7 +99,7 @@ public final class WebhookClient implements MeterBinder {
             if ("https".equalsIgnoreCase(to.getScheme()) && to.getHost() != null) {
                 return to;
             }
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             // Reported by the exception below.
         }
         throw new IOException("redirected to \"" + location + "\", which is not an HTTPS URL");
@@ -127,11 +127,11 @@ public final class WebhookClient implements MeterBinder {
         try {
             // The timeout covers the whole response, not just its headers.
             return answer.get(left, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
+        } catch (TimeoutException e) {
             answer.cancel(true);
-            throw new IOException("context deadline exceeded", late);
-        } catch (ExecutionException failure) {
-            throw new IOException(failure.getCause() == null ? failure : failure.getCause());
+            throw new IOException("context deadline exceeded", e);
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause() == null ? e : e.getCause());
         }
     }
 }

@@ -66,9 +66,9 @@ public final class WebhookDispatcher {
     }
 
     /** Whether the rules of any webhook match the request, regardless of its objects. */
-    boolean isAbout(AdmissionPlugin.Attributes write) {
+    boolean matchesRules(AdmissionPlugin.Attributes write) {
         for (Webhook webhook : webhooks(write)) {
-            if (matcher.isAbout(webhook.constraints(), write)) {
+            if (matcher.matchesRules(webhook.constraints(), write)) {
                 return true;
             }
         }
@@ -89,9 +89,10 @@ public final class WebhookDispatcher {
     Review.@Nullable Response call(Webhook webhook, AdmissionPlugin.Attributes write, AdmittedObjects.Version sent,
             @Nullable ObjectNode object, boolean mutating) {
         String uid = Uuids.next(random);
-        ObjectNode request = Review.request(uid, write, sent, object, objects.shown(write.oldObject(), write, sent));
+        ObjectNode request = Review.request(uid, write, sent, object,
+                objects.toMatchedVersion(write.oldObject(), write, sent));
         long start = System.nanoTime();
-        WebhookMetrics.Outcome outcome = webhook.mayFail()
+        WebhookMetrics.Outcome outcome = webhook.ignoresFailure()
                 ? WebhookMetrics.Outcome.IGNORED
                 : WebhookMetrics.Outcome.FAILED;
         int code = UNAVAILABLE;
@@ -113,19 +114,19 @@ public final class WebhookDispatcher {
                     webhook.timeoutSeconds());
             Review.Response response = Review.response(webhook, uid, body, mutating);
             response.warnings().forEach(write.warnings());
-            if (response.refusal() != null) {
+            if (response.rejection() != null) {
                 outcome = WebhookMetrics.Outcome.REFUSED;
-                code = response.refusal().code();
-                throw new StatusException(response.refusal());
+                code = response.rejection().code();
+                throw new StatusException(response.rejection());
             }
             outcome = WebhookMetrics.Outcome.ALLOWED;
             code = 200;
             return response;
-        } catch (IOException failure) {
-            return failed(webhook, failure);
-        } catch (InterruptedException interrupted) {
+        } catch (IOException e) {
+            return failed(webhook, e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return failed(webhook, interrupted);
+            return failed(webhook, e);
         } finally {
             metrics.called(webhook.name(), mutating, write.operation(), outcome, code, System.nanoTime() - start);
         }
@@ -134,7 +135,7 @@ public final class WebhookDispatcher {
     private static Review.@Nullable Response failed(Webhook webhook, Exception failure) {
         String why = "failed calling webhook \"" + webhook.name() + "\": failed to call webhook: "
                 + failure.getMessage();
-        if (webhook.mayFail()) {
+        if (webhook.ignoresFailure()) {
             log.warn("Ignoring webhook failure (failurePolicy=Ignore): {}", why);
             return null;
         }

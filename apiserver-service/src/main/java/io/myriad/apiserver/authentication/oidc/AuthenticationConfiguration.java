@@ -110,10 +110,10 @@ public final class AuthenticationConfiguration implements Authenticator {
         try {
             JwtSettings settings = new JwtSettingsReader(reserved, algorithms).read(ConfigNode.of(entry(flags)));
             return new AuthenticationConfiguration(Map.of(flags.issuer, new JwtAuthenticator(settings, clock)), null);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "--oidc-issuer-url and the other --oidc-* flags: " + invalid.getMessage(),
-                    invalid);
+                    "--oidc-issuer-url and the other --oidc-* flags: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -62,8 +62,8 @@ record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression e
             throws InvalidTokenException {
         try {
             return expression.evaluate(Map.of(variable, value));
-        } catch (IllegalStateException failure) {
-            throw new InvalidTokenException("failed to evaluate an expression: " + failure.getMessage());
+        } catch (IllegalStateException e) {
+            throw new InvalidTokenException("failed to evaluate an expression: " + e.getMessage());
         }
     }
 }

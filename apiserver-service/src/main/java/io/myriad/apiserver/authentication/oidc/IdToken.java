@@ -66,7 +66,7 @@ final class IdToken {
                     ? new IdToken(HEADER.readTree(new String(head, StandardCharsets.UTF_8)), claims, signed,
                             Base64URL.encode(decode(parts[2])))
                     : null;
-        } catch (IllegalArgumentException | JacksonException malformed) {
+        } catch (IllegalArgumentException | JacksonException e) {
             return null;
         }
     }
@@ -124,7 +124,7 @@ final class IdToken {
         try {
             require(Claims.isAbsent(key) || key.isObject() && !JWK.parse(key.toString()).isPrivate(),
                     "invalid jwk header");
-        } catch (ParseException | RuntimeException malformed) {
+        } catch (ParseException | RuntimeException e) {
             throw new InvalidTokenException("invalid jwk header");
         }
     }
@@ -134,7 +134,7 @@ final class IdToken {
             JWSHeader plain = new JWSHeader(algorithm);
             return key instanceof AsymmetricJWK pair && new DefaultJWSVerifierFactory()
                     .createJWSVerifier(plain, pair.toPublicKey()).verify(plain, signed, signature);
-        } catch (JOSEException otherTypeOfKey) {
+        } catch (JOSEException e) {
             return false;
         }
     }

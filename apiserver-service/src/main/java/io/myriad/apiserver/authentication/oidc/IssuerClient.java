@@ -48,9 +48,9 @@ final class IssuerClient {
                 throw new IOException("GET " + url + ": unexpected status " + response.statusCode());
             }
             return response;
-        } catch (ExecutionException | TimeoutException failure) {
-            throw new IOException("GET " + url + ": " + HttpsClients.reason(new IOException(failure)), failure);
-        } catch (InterruptedException interrupted) {
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("GET " + url + ": " + HttpsClients.reason(new IOException(e)), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("GET " + url + ": interrupted");
         } finally {
@@ -62,7 +62,7 @@ final class IssuerClient {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
             return (token.isEmpty() ? request : request.header("Authorization", "Bearer " + token)).build();
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             // The cause is omitted, because its message may contain the token.
             throw new IOException("GET " + url + ": invalid URL or access token");
         }

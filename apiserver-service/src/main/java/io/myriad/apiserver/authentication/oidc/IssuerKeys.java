@@ -100,7 +100,7 @@ final class IssuerKeys {
             } finally {
                 fetching.unlock();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InvalidTokenException("interrupted while fetching keys");
         }
@@ -119,8 +119,8 @@ final class IssuerKeys {
                     ? clock.instant().plusSeconds(Long.parseLong(maxAge.group(1))).minus(STALE_EARLY)
                     : Instant.MIN;
             return new Fetched(parse(response.body()), startNanos, freshUntil, "");
-        } catch (IOException failure) {
-            return new Fetched(last.keys, startNanos, Instant.MIN, String.valueOf(failure.getMessage()));
+        } catch (IOException e) {
+            return new Fetched(last.keys, startNanos, Instant.MIN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -132,17 +132,17 @@ final class IssuerKeys {
                 throw new IOException(discovery + " names the issuer \"" + named + "\", expected \"" + issuer + "\"");
             }
             return document.path("jwks_uri").stringValue("");
-        } catch (JacksonException malformed) {
-            throw new IOException("invalid JSON from " + discovery, malformed);
+        } catch (JacksonException e) {
+            throw new IOException("invalid JSON from " + discovery, e);
         }
     }
 
     private List<JWK> parse(String keySet) throws IOException {
         try {
             return JWKSet.parse(keySet).getKeys();
-        } catch (ParseException | RuntimeException malformed) {
+        } catch (ParseException | RuntimeException e) {
             // Nimbus throws unchecked exceptions for some documents, such as null.
-            throw new IOException("invalid key set from " + keysUrl + ": " + malformed.getMessage(), malformed);
+            throw new IOException("invalid key set from " + keysUrl + ": " + e.getMessage(), e);
         }
     }
 }

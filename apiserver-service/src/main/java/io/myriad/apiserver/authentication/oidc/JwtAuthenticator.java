@@ -46,9 +46,9 @@ final class JwtAuthenticator {
             hold(settings.userRules(), "user",
                     Map.of("username", user.name(), "uid", user.uid(), "groups", user.groups(), "extra", user.extra()));
             return user;
-        } catch (InvalidTokenException rejected) {
+        } catch (InvalidTokenException e) {
             log.warn(LogMarkers.MAY_FLOOD, "Rejected a token issued by {}: {}", settings.issuer().url(),
-                    rejected.getMessage());
+                    e.getMessage());
             return null;
         }
     }

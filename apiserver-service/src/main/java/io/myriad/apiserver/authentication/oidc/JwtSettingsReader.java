@@ -26,7 +26,9 @@ import io.myriad.cel.ExpressionScope;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.TrustedAuthorities;
 
-/** Decodes the entries of {@code jwt} in one authentication configuration, and validates them as kube-apiserver does. */
+/**
+ * Decodes the entries of {@code jwt} in one authentication configuration, and validates them as kube-apiserver does.
+ */
 final class JwtSettingsReader {
     private static final ExpressionScope CLAIMS = ExpressionScope.of("claims");
     private static final Pattern RESERVED_KEY = Pattern.compile("([^/]*\\.)?(k8s|kubernetes)\\.io/.*");
@@ -103,8 +105,8 @@ final class JwtSettingsReader {
         URI url;
         try {
             url = new URI(given.requiredText());
-        } catch (URISyntaxException malformed) {
-            throw given.invalid("must be a URL: " + malformed.getReason());
+        } catch (URISyntaxException e) {
+            throw given.invalid("must be a URL: " + e.getReason());
         }
         given.require("https".equalsIgnoreCase(url.getScheme()), "must be an https URL");
         given.require(url.getRawAuthority() == null || !url.getRawAuthority().contains("@"),
@@ -124,8 +126,8 @@ final class JwtSettingsReader {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[]{TrustedAuthorities.of(certificates)}, null);
             return context;
-        } catch (GeneralSecurityException malformed) {
-            throw authorities.invalid("must be certificates in PEM: " + malformed.getMessage());
+        } catch (GeneralSecurityException e) {
+            throw authorities.invalid("must be certificates in PEM: " + e.getMessage());
         }
     }
 

@@ -31,8 +31,8 @@ public final class ReloadMetrics {
         try {
             this.server = "sha256:" + HexFormat.of().formatHex(
                     MessageDigest.getInstance("SHA-256").digest(server.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 

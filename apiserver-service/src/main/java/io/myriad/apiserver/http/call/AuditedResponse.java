@@ -17,7 +17,7 @@ public final class AuditedResponse {
     /**
      * The maximum size of a streamed response to buffer for auditing; larger ones are recorded without their object.
      */
-    private static final int MAX_GATHERED_BYTES = 16 << 20;
+    private static final int MAX_BUFFERED_BYTES = 16 << 20;
 
     private final AuditRecord record;
     private final HttpCall call;
@@ -41,7 +41,7 @@ public final class AuditedResponse {
         JsonNode tree = record.wantsResponse() || mayBeStatus ? tree(body) : null;
         boolean status = tree != null && tree.path("kind").asString("").equals("Status");
         if (record.wantsResponse()) {
-            record.answered(tree);
+            record.responseObject(tree);
         }
         record.complete(code, status ? tree : null);
     }
@@ -58,7 +58,7 @@ public final class AuditedResponse {
     /** Completes the audit record when the handler returns, except for a watch, which outlives its handler. */
     public void handled() {
         if (!watch) {
-            record.complete(call.answered() ? call.status() : 200, null);
+            record.complete(call.responseStarted() ? call.status() : 200, null);
         }
     }
 
@@ -88,7 +88,7 @@ public final class AuditedResponse {
             if (so == null) {
                 return;
             }
-            if (so.size() + data.readableBytes() > MAX_GATHERED_BYTES) {
+            if (so.size() + data.readableBytes() > MAX_BUFFERED_BYTES) {
                 gathered = null;
                 return;
             }
@@ -100,7 +100,7 @@ public final class AuditedResponse {
         private void ended() {
             if (ended.compareAndSet(false, true)) {
                 if (gathered != null) {
-                    record.answered(tree(gathered.toByteArray()));
+                    record.responseObject(tree(gathered.toByteArray()));
                 }
                 record.complete(code, null);
             }
@@ -122,8 +122,8 @@ public final class AuditedResponse {
         }
 
         @Override
-        public boolean keepsPieces() {
-            return stream.keepsPieces();
+        public boolean preservesMessageBoundaries() {
+            return stream.preservesMessageBoundaries();
         }
 
         @Override

@@ -24,7 +24,7 @@ public final class Deprecations {
     private static final int NAMES_REPLACEMENT = 37;
     private static final int RELEASES_UNTIL_REMOVAL = 3;
     /** Resources that are newer than the rest of their version and not deprecated yet. */
-    private static final Set<GroupVersionResource> NOT_YET = Set.of(
+    private static final Set<GroupVersionResource> NOT_DEPRECATED = Set.of(
             new GroupVersionResource("resource.k8s.io", "v1beta2", "devicetaintrules"),
             new GroupVersionResource("resource.k8s.io", "v1alpha3", "resourcepoolstatusrequests"));
 
@@ -52,7 +52,7 @@ public final class Deprecations {
 
     static @Nullable String text(Resource resource) {
         GroupVersionResource name = resource.name();
-        if (resource.level() == Resource.Level.STABLE || NOT_YET.contains(name)) {
+        if (resource.level() == Resource.Level.STABLE || NOT_DEPRECATED.contains(name)) {
             return TEXTS.get(name);
         }
         Integer release = VERSIONS.get(name.apiVersion());

@@ -31,12 +31,12 @@ public final class HttpCall {
     private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
     private final Warnings warnings = new Warnings(this::annotate);
     private final long startNanos = System.nanoTime();
-    private volatile boolean answered;
+    private volatile boolean responseStarted;
     private volatile @Nullable AuditedResponse audit;
     private volatile int status;
     private volatile long sentBytes;
     private Flow.@Nullable Seats seats;
-    private RequestDeadlines.@Nullable Running deadline;
+    private RequestDeadlines.@Nullable Deadline deadline;
     private @Nullable ClientInput upload;
 
     public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
@@ -161,7 +161,7 @@ public final class HttpCall {
     }
 
     /** Sets the deadline that the call runs under. */
-    public void deadline(RequestDeadlines.Running running) {
+    public void deadline(RequestDeadlines.Deadline running) {
         deadline = running;
     }
 
@@ -173,14 +173,14 @@ public final class HttpCall {
         }
     }
 
-    /** Runs the request's handler on the current thread; see {@link ResponseWriter#during}. */
-    public void during(Runnable handling) {
-        responseWriter.during(handling);
+    /** Runs the request's handler on the current thread; see {@link ResponseWriter#runHandler}. */
+    public void runHandler(Runnable handling) {
+        responseWriter.runHandler(handling);
     }
 
     /** Whether the response has started. */
-    public boolean answered() {
-        return answered;
+    public boolean responseStarted() {
+        return responseStarted;
     }
 
     /** Returns the response status, or 0 before the response has started. */
@@ -239,9 +239,9 @@ public final class HttpCall {
      *
      * @param messages receives the client's messages, one per write
      */
-    ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
+    ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
         begin(101);
-        return responseWriter.dialogue(headers, messages);
+        return responseWriter.duplexWebSocket(headers, messages);
     }
 
     /**
@@ -261,10 +261,10 @@ public final class HttpCall {
     }
 
     private void begin(int code) {
-        if (answered) {
+        if (responseStarted) {
             throw new IllegalStateException("response already started: " + method + " " + path);
         }
-        answered = true;
+        responseStarted = true;
         status = code;
         warnings.writeTo(responseHeaders);
     }

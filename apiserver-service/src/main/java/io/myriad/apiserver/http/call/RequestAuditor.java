@@ -16,6 +16,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.Envelope;
+import io.myriad.api.codec.MalformedException;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
@@ -52,7 +53,7 @@ public final class RequestAuditor {
             return;
         }
         if (user == null) {
-            record.refused(StatusTree.failure(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized")));
+            record.unauthenticated(StatusTree.failure(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized")));
             return;
         }
         if (!record.received()) {
@@ -60,7 +61,7 @@ public final class RequestAuditor {
         }
         // Record patches here; other request bodies are recorded when they are decoded.
         if (record.wantsRequest() && call.method().equals("PATCH") && call.body().length > 0) {
-            record.sent(tree(call.body(), call.header("Content-Type"), ""));
+            record.requestObject(tree(call.body(), call.header("Content-Type"), ""));
         }
         call.audit(new AuditedResponse(record, call, this, info.verb().equals("watch")));
     }
@@ -79,12 +80,12 @@ public final class RequestAuditor {
                 return message(plain);
             }
             return contentType.contains("yaml") ? YamlReader.read(plain) : JsonMapper.shared().readTree(plain);
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException e) {
             return null;
         }
     }
 
-    private ObjectNode message(byte[] body) throws io.myriad.api.codec.MalformedException {
+    private ObjectNode message(byte[] body) throws MalformedException {
         Envelope envelope = Envelope.parse(body);
         ObjectNode object = JsonNodeFactory.instance.objectNode().put("kind", envelope.kind()).put("apiVersion",
                 envelope.apiVersion());

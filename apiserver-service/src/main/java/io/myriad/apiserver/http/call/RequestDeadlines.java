@@ -18,34 +18,36 @@ import io.myriad.api.value.GoDuration;
 public final class RequestDeadlines implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 100;
 
-    private final long patienceNanos;
-    private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final long timeoutNanos;
+    private final Set<Deadline> running = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("request-deadlines").factory());
 
-    public RequestDeadlines(Duration patience) {
-        this.patienceNanos = patience.toNanos();
-        timer.scheduleWithFixedDelay(this::interruptLate, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    public RequestDeadlines(Duration timeout) {
+        this.timeoutNanos = timeout.toNanos();
+        timer.scheduleWithFixedDelay(this::interruptExpired, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** The deadline of an in-flight request, which applies to its thread until {@link #close}. */
-    public final class Running implements AutoCloseable {
+    public final class Deadline implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final long startNanos = System.nanoTime();
         private final long limitNanos;
-        private boolean over;
-        private boolean late;
+        private boolean closed;
+        private boolean expired;
 
-        private Running(long limitNanos) {
+        private Deadline(long limitNanos) {
             this.limitNanos = limitNanos;
         }
 
         /** Whether the request timed out before it was closed. */
-        public synchronized boolean isLate() { return late; }
+        public synchronized boolean isExpired() {
+            return expired;
+        }
 
-        private synchronized void interruptIfLate(long nowNanos) {
-            if (!over && !late && nowNanos - startNanos > limitNanos) {
-                late = true;
+        private synchronized void interruptIfExpired(long nowNanos) {
+            if (!closed && !expired && nowNanos - startNanos > limitNanos) {
+                expired = true;
                 thread.interrupt();
             }
         }
@@ -53,9 +55,9 @@ public final class RequestDeadlines implements AutoCloseable {
         /** Cancels the deadline, so that the thread is no longer interrupted. */
         @Override
         public synchronized void close() {
-            over = true;
+            closed = true;
             running.remove(this);
-            if (late) {
+            if (expired) {
                 // The thread's next task must not see the interrupt.
                 Thread.interrupted();
             }
@@ -68,25 +70,25 @@ public final class RequestDeadlines implements AutoCloseable {
      * @param wanted the {@code timeout} parameter, such as {@code 5s}, or empty
      * @throws StatusException 400 if it is not a valid duration
      */
-    public Running begin(String wanted) {
-        long limitNanos = patienceNanos;
+    public Deadline begin(String wanted) {
+        long limitNanos = timeoutNanos;
         if (!wanted.isEmpty()) {
             try {
                 long nanos = GoDuration.parse(wanted);
-                limitNanos = nanos > 0 ? Math.min(nanos, patienceNanos) : patienceNanos;
-            } catch (IllegalArgumentException malformed) {
+                limitNanos = nanos > 0 ? Math.min(nanos, timeoutNanos) : timeoutNanos;
+            } catch (IllegalArgumentException e) {
                 throw new StatusException(Status.badRequest(
-                        "invalid timeout specified in the request URL - " + malformed.getMessage()));
+                        "invalid timeout specified in the request URL - " + e.getMessage()));
             }
         }
-        Running one = new Running(limitNanos);
+        Deadline one = new Deadline(limitNanos);
         running.add(one);
         return one;
     }
 
-    private void interruptLate() {
+    private void interruptExpired() {
         long now = System.nanoTime();
-        running.forEach(one -> one.interruptIfLate(now));
+        running.forEach(one -> one.interruptIfExpired(now));
     }
 
     @Override

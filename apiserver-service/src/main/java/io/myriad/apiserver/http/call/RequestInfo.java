@@ -1,6 +1,7 @@
 package io.myriad.apiserver.http.call;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 import io.netty.handler.codec.http.HttpRequest;
@@ -75,7 +76,7 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
     }
 
     private static RequestInfo plain(String method, String path) {
-        return new RequestInfo(false, path, method.toLowerCase(java.util.Locale.ROOT), "", "", "", "", "", "", "", "",
+        return new RequestInfo(false, path, method.toLowerCase(Locale.ROOT), "", "", "", "", "", "", "", "",
                 false, "");
     }
 
@@ -131,7 +132,7 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         try {
             String name = FieldSelector.parse(selector).requiredValue("metadata.name");
             return name == null || !Names.pathSegment(name).isEmpty() ? "" : name;
-        } catch (RuntimeException malformed) {
+        } catch (RuntimeException e) {
             // A malformed selector is rejected later, by the endpoint.
             return "";
         }

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.call;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -13,7 +15,7 @@ import io.myriad.api.StatusReason;
 /** Builds the {@code Status} object of a response. */
 public final class StatusTree {
     public static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Status");
-    static final Status.Details NO_DETAILS = new Status.Details("", "", "", "", java.util.List.of(), 0);
+    static final Status.Details NO_DETAILS = new Status.Details("", "", "", "", List.of(), 0);
 
     private StatusTree() {}
 

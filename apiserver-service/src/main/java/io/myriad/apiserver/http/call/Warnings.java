@@ -18,19 +18,19 @@ public final class Warnings implements WarningRecorder {
     private static final int MAX_TOTAL_CHARACTERS = 4 << 10;
     private static final int MAX_SHORTENED_CHARACTERS = 256;
 
-    private final BiConsumer<String, String> notes;
+    private final BiConsumer<String, String> annotations;
     /** Allocated lazily, since most requests have no warnings. */
     private @Nullable Set<String> texts;
     private long waitedNanos;
 
-    /** @param notes receives audit annotations */
-    Warnings(BiConsumer<String, String> notes) {
-        this.notes = notes;
+    /** @param annotations receives audit annotations */
+    Warnings(BiConsumer<String, String> annotations) {
+        this.annotations = annotations;
     }
 
     @Override
     public void annotate(String key, String value) {
-        notes.accept(key, value);
+        annotations.accept(key, value);
     }
 
     @Override

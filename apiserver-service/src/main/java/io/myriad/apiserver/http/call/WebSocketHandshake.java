@@ -45,7 +45,7 @@ public final class WebSocketHandshake {
     private WebSocketHandshake() {}
 
     /** Whether the request is a WebSocket upgrade. */
-    public static boolean wanted(HttpCall call) {
+    public static boolean isRequested(HttpCall call) {
         return call.header("Upgrade").equalsIgnoreCase("websocket") && call.headers().getAll("Connection").stream()
                 .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
     }
@@ -56,7 +56,7 @@ public final class WebSocketHandshake {
      * @throws StatusException 401 if it is malformed or is the only subprotocol
      */
     public static @Nullable String token(HttpCall call) {
-        if (!wanted(call)) {
+        if (!isRequested(call)) {
             return null;
         }
         List<String> offered = offered(call.headers());
@@ -71,7 +71,7 @@ public final class WebSocketHandshake {
             byte[] token = Base64.getUrlDecoder().decode(tokens.getFirst().substring(TOKEN_PREFIX.length()));
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(token)).toString();
             return text.isEmpty() ? null : text;
-        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+        } catch (IllegalArgumentException | CharacterCodingException e) {
             throw unauthorized();
         }
     }
@@ -150,7 +150,7 @@ public final class WebSocketHandshake {
 
     /** Returns the first offered subprotocol that matches, or null. */
     public static @Nullable String find(HttpCall call, Predicate<String> fits) {
-        return wanted(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
+        return isRequested(call) ? offered(call.headers()).stream().filter(fits).findFirst().orElse(null) : null;
     }
 
     /**
@@ -160,8 +160,8 @@ public final class WebSocketHandshake {
      * @param messages receives the client's messages, one per write
      * @return the stream, which sends one message per write; null if the handshake was rejected with an error response
      */
-    public static @Nullable ResponseStream openDialogue(HttpCall call, String protocol, OutputStream messages) {
-        return valid(call) ? call.dialogue(accepted(call, List.of(protocol)), messages) : null;
+    public static @Nullable ResponseStream openDuplex(HttpCall call, String protocol, OutputStream messages) {
+        return valid(call) ? call.duplexWebSocket(accepted(call, List.of(protocol)), messages) : null;
     }
 
     /** Validates the handshake's key and version, and sends an error response if they are invalid. */
@@ -202,7 +202,7 @@ public final class WebSocketHandshake {
     private static boolean isOrigin(String text) {
         try {
             return text.startsWith("/") || new URI(text).isAbsolute();
-        } catch (URISyntaxException malformed) {
+        } catch (URISyntaxException e) {
             return false;
         }
     }
@@ -213,8 +213,8 @@ public final class WebSocketHandshake {
             digest.update(key.getBytes(StandardCharsets.ISO_8859_1));
             digest.update(ACCEPT_SUFFIX.getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(digest.digest());
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

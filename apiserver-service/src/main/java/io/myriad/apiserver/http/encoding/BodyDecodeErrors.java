@@ -44,8 +44,8 @@ final class BodyDecodeErrors {
     static StatusException ofYaml(byte[] body, GroupVersionKind kind, StatusException failure) {
         try {
             return wrongField(YamlReader.read(body, null).object(), kind, failure.status().message());
-        } catch (StatusException malformed) {
-            return unrecognized(body, kind, malformed.status().message());
+        } catch (StatusException e) {
+            return unrecognized(body, kind, e.status().message());
         }
     }
 
@@ -92,7 +92,7 @@ final class BodyDecodeErrors {
     private static JsonNode tree(byte[] body) {
         try {
             return JsonMapper.shared().readTree(body);
-        } catch (JacksonException tooMuch) {
+        } catch (JacksonException e) {
             return MissingNode.getInstance(); // nested too deeply, or with numbers that are too long
         }
     }

@@ -47,7 +47,7 @@ public final class BodyReader {
     }
 
     /** Whether the body is protobuf and is not needed for auditing, so that decoding can be skipped. */
-    public static boolean isUnseenProtobuf(HttpCall call) {
+    public static boolean isUnauditedProtobuf(HttpCall call) {
         AuditedResponse audited = call.audit();
         return (audited == null || !audited.record().wantsRequest())
                 && format(call, true) == OutputFormat.Encoding.PROTOBUF;
@@ -59,7 +59,7 @@ public final class BodyReader {
         if (audited != null && audited.record().wantsRequest()) {
             ObjectNode copy = sent.deepCopy();
             defaults.accept(copy);
-            audited.record().sent(copy);
+            audited.record().requestObject(copy);
         }
         return sent;
     }
@@ -133,25 +133,25 @@ public final class BodyReader {
     private static ObjectNode options(byte[] body, ObjectType type) {
         try {
             return JsonReader.read(body, type).object();
-        } catch (StatusException failure) {
+        } catch (StatusException e) {
             String kindless = BodyDecodeErrors.kindless(body);
-            throw kindless == null ? failure : new StatusException(Status.badRequest(kindless));
+            throw kindless == null ? e : new StatusException(Status.badRequest(kindless));
         }
     }
 
     private static JsonReader.Parsed json(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type) {
         try {
             return JsonReader.read(call.body(), type);
-        } catch (StatusException failure) {
-            throw BodyDecodeErrors.ofJson(call.body(), kind, failure);
+        } catch (StatusException e) {
+            throw BodyDecodeErrors.ofJson(call.body(), kind, e);
         }
     }
 
     private static JsonReader.Parsed yaml(HttpCall call, GroupVersionKind kind, @Nullable ObjectType type) {
         try {
             return YamlReader.read(call.body(), type);
-        } catch (StatusException failure) {
-            throw BodyDecodeErrors.ofYaml(call.body(), kind, failure);
+        } catch (StatusException e) {
+            throw BodyDecodeErrors.ofYaml(call.body(), kind, e);
         }
     }
 
@@ -204,8 +204,8 @@ public final class BodyReader {
             object.put("apiVersion", envelope.apiVersion());
             object.put("kind", envelope.kind());
             return object;
-        } catch (MalformedException malformed) {
-            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
+        } catch (MalformedException e) {
+            throw new StatusException(Status.badRequest(String.valueOf(e.getMessage())));
         }
     }
 
@@ -250,8 +250,8 @@ public final class BodyReader {
             Envelope envelope = Envelope.parse(body);
             return ProtobufReader.read(body, envelope.offset(), envelope.length(), type)
                     .put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
-        } catch (MalformedException malformed) {
-            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
+        } catch (MalformedException e) {
+            throw new StatusException(Status.badRequest(String.valueOf(e.getMessage())));
         }
     }
 

@@ -52,7 +52,7 @@ final class Gzip {
 
         private final ByteSink out;
         private final CRC32 checksum = new CRC32();
-        private final BlocksAhead<Block> ahead = new BlocksAhead<>();
+        private final ParallelEncoder<Block> ahead = new ParallelEncoder<>();
         private final Queue<Block> spare = new ArrayDeque<>();
         private Block block = new Block();
         private long length;

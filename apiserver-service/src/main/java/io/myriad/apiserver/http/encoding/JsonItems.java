@@ -48,7 +48,7 @@ final class JsonItems<T> {
     }
 
     private void write() {
-        BlocksAhead<ByteArraySink> ahead = new BlocksAhead<>();
+        ParallelEncoder<ByteArraySink> ahead = new ParallelEncoder<>();
         while (items.hasNext() || !ahead.isEmpty()) {
             while (items.hasNext() && !ahead.isFull()) {
                 addBlock(ahead);
@@ -63,7 +63,7 @@ final class JsonItems<T> {
         }
     }
 
-    private void addBlock(BlocksAhead<ByteArraySink> ahead) {
+    private void addBlock(ParallelEncoder<ByteArraySink> ahead) {
         List<T> block = new ArrayList<>();
         for (long bytes = 0; items.hasNext() && bytes < BLOCK_BYTES;) {
             T item = items.next();

@@ -67,7 +67,7 @@ final class ListWriter {
         if (estimate < SMALL_LIST_BYTES) {
             ByteArraySink out = new ByteArraySink((int) Math.max(estimate, 512));
             writeTo(call, resource, list, format, out);
-            WholeBody.respond(call, 200, out.toByteArray(), format);
+            BufferedBody.respond(call, 200, out.toByteArray(), format);
             return;
         }
         stream(call, resource, list, format);

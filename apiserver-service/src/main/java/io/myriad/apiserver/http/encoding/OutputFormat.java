@@ -96,7 +96,9 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         throw new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, acceptedTypes(false)));
     }
 
-    /** @throws StatusException 406 if the metadata of one object was asked for and the result is a list, or the reverse */
+    /**
+     * @throws StatusException 406 if the metadata of one object was asked for and the result is a list, or the reverse
+     */
     void requireFit(boolean isList) {
         if (view == View.METADATA && list != isList) {
             throw new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, isList

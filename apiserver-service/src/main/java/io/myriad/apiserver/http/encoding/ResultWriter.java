@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.util.Arrays;
 import java.util.List;
 
 import tools.jackson.databind.JsonNode;
@@ -106,12 +107,12 @@ public final class ResultWriter {
         byte[] body = format.encoding() == OutputFormat.Encoding.PROTOBUF
                 ? ObjectEncoder.envelope(kind, type, tree)
                 : json(tree);
-        WholeBody.respond(call, code, body, format);
+        BufferedBody.respond(call, code, body, format);
     }
 
     public static byte[] json(JsonNode tree) {
         byte[] json = JsonWriter.write(tree);
-        byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
+        byte[] line = Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';
         return line;
     }
@@ -125,7 +126,7 @@ public final class ResultWriter {
                 tables.write(resource, List.of(stored.object()), version(stored.object()), format.viewVersion(),
                         included(call), true, out);
                 out.write('\n');
-                WholeBody.respond(call, stored.code(), out.toByteArray(), format);
+                BufferedBody.respond(call, stored.code(), out.toByteArray(), format);
             }
             case METADATA -> {
                 byte[] body;
@@ -138,7 +139,7 @@ public final class ResultWriter {
                     out.write('\n');
                     body = out.toByteArray();
                 }
-                WholeBody.respond(call, stored.code(), body, format);
+                BufferedBody.respond(call, stored.code(), body, format);
             }
             case PLAIN -> {
                 byte[] body;
@@ -151,7 +152,7 @@ public final class ResultWriter {
                     out.write('\n');
                     body = out.toByteArray();
                 }
-                WholeBody.respond(call, stored.code(), body, format);
+                BufferedBody.respond(call, stored.code(), body, format);
             }
         }
     }
@@ -163,7 +164,7 @@ public final class ResultWriter {
                 if (format.encoding() == OutputFormat.Encoding.PROTOBUF && type != null) {
                     respond(call, tree.code(), tree.kind(), type, tree.object(), format);
                 } else {
-                    WholeBody.respond(call, tree.code(), json(tree.object()), format);
+                    BufferedBody.respond(call, tree.code(), json(tree.object()), format);
                 }
             }
             case METADATA -> {
@@ -202,7 +203,7 @@ public final class ResultWriter {
         ByteArraySink out = new ByteArraySink(4096);
         tables.write(printed, objects, metadata, format.viewVersion(), included(call), out);
         out.write('\n');
-        WholeBody.respond(call, code, out.toByteArray(), format);
+        BufferedBody.respond(call, code, out.toByteArray(), format);
     }
 
     /** Returns the {@code includeObject} parameter of a Table request. */

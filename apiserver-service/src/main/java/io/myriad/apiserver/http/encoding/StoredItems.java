@@ -39,7 +39,7 @@ final class StoredItems {
 
     /** Returns the encoded size of the items in a list. */
     static long size(List<CachedObject> items) {
-        BlocksAhead<Long> sum = new BlocksAhead<>();
+        ParallelEncoder<Long> sum = new ParallelEncoder<>();
         sum.add(() -> items.stream().mapToLong(StoredItems::size).sum(),
                 items.size() < FEW);
         return sum.next();
@@ -59,7 +59,7 @@ final class StoredItems {
 
     private void send() {
         body.flush();
-        BlocksAhead<Queue<BodyChunk>> ahead = new BlocksAhead<>(AHEAD);
+        ParallelEncoder<Queue<BodyChunk>> ahead = new ParallelEncoder<>(AHEAD);
         Queue<BodyChunk> copied = new ArrayDeque<>();
         try {
             while (next != null || !ahead.isEmpty()) {

@@ -21,11 +21,11 @@ import io.myriad.apiserver.http.encoding.ResultWriter;
 public final class ComponentStatuses {
     private static final String STORE = "etcd-0";
 
-    private final BooleanSupplier storeAnswers;
+    private final BooleanSupplier storeHealthy;
     private final ResultWriter results;
 
-    public ComponentStatuses(BooleanSupplier storeAnswers, ResultWriter results) {
-        this.storeAnswers = storeAnswers;
+    public ComponentStatuses(BooleanSupplier storeHealthy, ResultWriter results) {
+        this.storeHealthy = storeHealthy;
         this.results = results;
     }
 
@@ -65,7 +65,7 @@ public final class ComponentStatuses {
     }
 
     private ObjectNode store() {
-        boolean healthy = storeAnswers.getAsBoolean();
+        boolean healthy = storeHealthy.getAsBoolean();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         status.putObject("metadata").put("name", STORE);
         status.putArray("conditions").addObject().put("type", "Healthy").put("status", healthy ? "True" : "False")

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.flags.DebugPages;
 
 /** Serves {@link DebugPages}. */
@@ -30,7 +30,7 @@ final class DebugPaths implements NonResourcePaths.PathHandler {
             call.responseHeaders().add("Warning", page.warning());
         }
         call.responseHeaders().set("Content-Type", page.type());
-        WholeBody.send(call, 200, page.text().getBytes(StandardCharsets.UTF_8));
+        BufferedBody.send(call, 200, page.text().getBytes(StandardCharsets.UTF_8));
         return true;
     }
 }

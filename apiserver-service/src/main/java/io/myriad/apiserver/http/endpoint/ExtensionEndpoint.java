@@ -20,9 +20,9 @@ import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.encoding.WholeBody;
 import io.myriad.apiserver.http.proxy.ProxiedResponse;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
 import io.myriad.apiserver.proxy.RequestTarget;
@@ -84,7 +84,7 @@ public final class ExtensionEndpoint {
         if (answer == null) {
             throw new StatusException(Status.notFound(info.resource() + "." + info.group(), info.name()));
         }
-        WholeBody.respond(call, 200, ResultWriter.json(answer), format);
+        BufferedBody.respond(call, 200, ResultWriter.json(answer), format);
         return true;
     }
 
@@ -92,8 +92,8 @@ public final class ExtensionEndpoint {
         Route route;
         try {
             route = servers.route(extension.api(), user, RequestTarget.parse(call.target()));
-        } catch (IOException failure) {
-            unreachable(call, HttpsClients.reason(failure));
+        } catch (IOException e) {
+            unreachable(call, HttpsClients.reason(e));
             return;
         }
         route.headers().set("Audit-Id", call.responseHeaders().getAll("Audit-Id"));

@@ -17,7 +17,7 @@ public final class HealthChecks {
         EVERYWHERE, ONLY_READY, NOT_LIVE
     }
 
-    private record Check(Where where, BooleanSupplier good) {}
+    private record Check(Where scope, BooleanSupplier passes) {}
 
     private final Map<String, Check> checks = new ConcurrentHashMap<>();
     private final List<String> order;
@@ -43,11 +43,11 @@ public final class HealthChecks {
 
     boolean passes(String name) {
         Check check = checks.get(name);
-        return check != null && check.good().getAsBoolean();
+        return check != null && check.passes().getAsBoolean();
     }
 
     private static boolean counts(@Nullable Check check, String endpoint) {
-        return switch (check == null ? Where.ONLY_READY : check.where()) {
+        return switch (check == null ? Where.ONLY_READY : check.scope()) {
             case EVERYWHERE -> true;
             case ONLY_READY -> endpoint.equals("readyz");
             case NOT_LIVE -> !endpoint.equals("livez");

@@ -7,8 +7,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.encoding.WholeBody;
 
 /** Serves the OIDC discovery document and JWKS of the service account issuer. */
 public final class IssuerPaths implements NonResourcePaths.PathHandler {
@@ -20,12 +20,12 @@ public final class IssuerPaths implements NonResourcePaths.PathHandler {
 
     /**
      * @param issuer the issuer URL
-     * @param keysAt the JWKS URI
+     * @param jwksUri the JWKS URI
      * @param algorithms the signing algorithms
      * @param keys the JWKS as JSON
      */
-    public IssuerPaths(String issuer, String keysAt, List<String> algorithms, String keys) {
-        ObjectNode description = JsonNodeFactory.instance.objectNode().put("issuer", issuer).put("jwks_uri", keysAt);
+    public IssuerPaths(String issuer, String jwksUri, List<String> algorithms, String keys) {
+        ObjectNode description = JsonNodeFactory.instance.objectNode().put("issuer", issuer).put("jwks_uri", jwksUri);
         description.putArray("response_types_supported").add("id_token");
         description.putArray("subject_types_supported").add("public");
         algorithms.forEach(description.putArray("id_token_signing_alg_values_supported")::add);
@@ -46,7 +46,7 @@ public final class IssuerPaths implements NonResourcePaths.PathHandler {
         }
         call.responseHeaders().set("Content-Type", discovery ? "application/json" : "application/jwk-set+json")
                 .set("Cache-Control", "public, max-age=3600");
-        WholeBody.send(call, 200, discovery ? document : keys);
+        BufferedBody.send(call, 200, discovery ? document : keys);
         return true;
     }
 }

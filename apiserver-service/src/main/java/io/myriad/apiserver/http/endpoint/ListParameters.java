@@ -79,8 +79,8 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
     private static LabelSelector labels(String text) {
         try {
             return LabelSelector.parse(text);
-        } catch (IllegalArgumentException malformed) {
-            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
+        } catch (IllegalArgumentException e) {
+            throw new StatusException(Status.badRequest(String.valueOf(e.getMessage())));
         }
     }
 
@@ -88,8 +88,8 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
         FieldSelector selector;
         try {
             selector = FieldSelector.parse(text);
-        } catch (IllegalArgumentException malformed) {
-            throw new StatusException(Status.badRequest(String.valueOf(malformed.getMessage())));
+        } catch (IllegalArgumentException e) {
+            throw new StatusException(Status.badRequest(String.valueOf(e.getMessage())));
         }
         if (selector.isEverything()) {
             return selector;
@@ -131,7 +131,7 @@ record ListParameters(Selection selection, String resourceVersion, VersionMatch 
         }
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             throw new StatusException(Status.badRequest(name + ": invalid number: \"" + text + "\""));
         }
     }

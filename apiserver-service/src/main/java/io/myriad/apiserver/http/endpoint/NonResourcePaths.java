@@ -22,9 +22,9 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.StatusTree;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.encoding.WholeBody;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.flags.DebugPages;
 import io.myriad.metrics.HealthMetrics;
@@ -84,7 +84,7 @@ public final class NonResourcePaths {
         if (path.equals("/metrics") || path.equals(HealthMetrics.PATH)) {
             String text = path.equals("/metrics") ? metrics.get() : health.metrics().get();
             call.responseHeaders().set("Content-Type", MetricsText.TYPE);
-            WholeBody.send(call, 200, text.getBytes(StandardCharsets.UTF_8));
+            BufferedBody.send(call, 200, text.getBytes(StandardCharsets.UTF_8));
             return;
         }
         // Only discovery paths tolerate a trailing slash.
@@ -145,7 +145,7 @@ public final class NonResourcePaths {
             if (call.header("If-None-Match").equals(document.etag())) {
                 call.respond(304, new byte[0]);
             } else {
-                WholeBody.send(call, 200, document.json());
+                BufferedBody.send(call, 200, document.json());
             }
         } else if (core) {
             respond(call, "APIVersions", discovery.coreVersions(serverAddress));
@@ -179,7 +179,7 @@ public final class NonResourcePaths {
         if (type != null) {
             results.respond(call, 200, name, type, document, format);
         } else {
-            WholeBody.respond(call, 200, ResultWriter.json(document), format);
+            BufferedBody.respond(call, 200, ResultWriter.json(document), format);
         }
     }
 
@@ -187,11 +187,11 @@ public final class NonResourcePaths {
     private static OutputFormat discoveryFormat(HttpCall call, boolean protobuf) {
         try {
             return OutputFormat.negotiate(call, protobuf, false);
-        } catch (StatusException notAcceptable) {
+        } catch (StatusException e) {
             if (call.header("Accept").contains("application/json")) {
                 return OutputFormat.JSON;
             }
-            throw notAcceptable;
+            throw e;
         }
     }
 

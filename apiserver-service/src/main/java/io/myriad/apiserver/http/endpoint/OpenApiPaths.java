@@ -15,8 +15,8 @@ import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.ResultWriter;
-import io.myriad.apiserver.http.encoding.WholeBody;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.openapi.CombinedDocument;
 import io.myriad.apiserver.openapi.OpenApi;
@@ -29,7 +29,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     /** The media types that clients use for the protobuf encodings; responses use the first. */
     private static final List<String> PROTOBUF_V2 = protobuf("v2");
     private static final List<String> PROTOBUF_V3 = protobuf("v3");
-    private static final String FOREVER = "public, immutable";
+    private static final String IMMUTABLE = "public, immutable";
 
     private final Supplier<ApiDocuments> documents;
     private final Supplier<Extensions> extensions;
@@ -58,11 +58,11 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
     public boolean serve(HttpCall call) {
         String path = call.path();
         if (path.equals(V2)) {
-            second(call);
+            serveV2(call);
         } else if (path.equals(V3)) {
             index(call, documents.get().index());
         } else if (path.startsWith(V3 + "/")) {
-            third(call, path.substring(V3.length() + 1));
+            serveV3(call, path.substring(V3.length() + 1));
         } else {
             return false;
         }
@@ -73,17 +73,17 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         call.responseHeaders().set("Content-Type", "text/plain; charset=utf-8").set("Last-Modified", started);
         List<Extension> documented = extensions.get().all().stream().filter(one -> !one.openApi().isEmpty()).toList();
         if (documented.isEmpty()) {
-            WholeBody.send(call, 200, index.content());
+            BufferedBody.send(call, 200, index.content());
             return;
         }
         ObjectNode all = (ObjectNode) JsonMapper.shared().readTree(index.content());
         documented.forEach(one -> all.withObjectProperty("paths")
                 .putObject("apis/" + one.api().group() + "/" + one.api().version())
                 .put("serverRelativeURL", one.openApi()));
-        WholeBody.send(call, 200, ResultWriter.json(all));
+        BufferedBody.send(call, 200, ResultWriter.json(all));
     }
 
-    private void second(HttpCall call) {
+    private void serveV2(HttpCall call) {
         // Prevent caches from serving one encoding for another.
         call.responseHeaders().add("Vary", "Accept-Encoding").add("Vary", "Accept");
         String accepted = accepted(call, PROTOBUF_V2);
@@ -92,14 +92,14 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         } else {
             try {
                 answer(call, combined.read(documents.get(), extensions.get(), !accepted.equals(JSON)), accepted);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 PlainText.respond(call, 503, "service unavailable\n", true);
             }
         }
     }
 
-    private void third(HttpCall call, String path) {
+    private void serveV3(HttpCall call, String path) {
         OpenApi.Document document = documents.get().v3(path);
         if (document == null) {
             call.respond(404, new byte[0]);
@@ -120,7 +120,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         call.responseHeaders().set("Content-Type", mediaType).set("ETag", etag).set("Last-Modified", started);
         String hash = call.query().text("hash");
         if (hash.equals(document.etag())) {
-            call.responseHeaders().set("Cache-Control", FOREVER);
+            call.responseHeaders().set("Cache-Control", IMMUTABLE);
         } else if (!hash.isEmpty() && !call.path().equals(V2)) {
             // Redirect a stale hash, because responses for a hash URL are cached as immutable.
             call.responseHeaders().set("Location", call.path() + "?hash=" + document.etag());
@@ -130,7 +130,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         if (call.header("If-None-Match").equals(etag)) {
             call.respond(304, new byte[0]);
         } else {
-            WholeBody.send(call, 200, document.content());
+            BufferedBody.send(call, 200, document.content());
         }
     }
 

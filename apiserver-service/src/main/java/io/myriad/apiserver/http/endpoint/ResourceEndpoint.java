@@ -27,7 +27,7 @@ import io.myriad.apiserver.http.metrics.WatchMetrics;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.watch.WatchFrames;
 import io.myriad.apiserver.http.watch.WatchLoops;
-import io.myriad.apiserver.http.watch.WatchRegister;
+import io.myriad.apiserver.http.watch.WatchRegistry;
 import io.myriad.apiserver.http.watch.WatchResponse;
 import io.myriad.apiserver.http.watch.WatchSlot;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -46,13 +46,13 @@ public final class ResourceEndpoint {
     private final Registry registry;
     private final ResultWriter results;
     private final WatchLoops loops = new WatchLoops();
-    private final WatchRegister watches;
+    private final WatchRegistry watches;
     private final WatchMetrics metrics;
     private final ObjectType deleteOptionsType;
     private final long minWatchMillis;
     private final RandomGenerator random;
 
-    public ResourceEndpoint(Registry registry, ResultWriter results, Schema schema, WatchRegister watches,
+    public ResourceEndpoint(Registry registry, ResultWriter results, Schema schema, WatchRegistry watches,
             WatchMetrics metrics, long minWatchMillis, RandomGenerator random) {
         this.registry = registry;
         this.results = results;
@@ -134,7 +134,7 @@ public final class ResourceEndpoint {
         boolean started = false;
         try {
             boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
-            boolean webSocket = WebSocketHandshake.wanted(call);
+            boolean webSocket = WebSocketHandshake.isRequested(call);
             call.responseHeaders().set("Content-Type",
                     protobuf ? format.encoding().mediaType() + ";stream=watch" : format.encoding().mediaType());
             ResponseStream stream = webSocket ? WebSocketHandshake.open(call, !protobuf) : call.stream(200, -1);
@@ -171,7 +171,7 @@ public final class ResourceEndpoint {
         OutputFormat format = format(call, resource);
         Warnings warnings = call.warnings();
         WriteRequest request = WriteParameters.parse(call, info, user, "UpdateOptions", false, warnings);
-        Result renewed = target == Strategy.Target.MAIN && BodyReader.isUnseenProtobuf(call)
+        Result renewed = target == Strategy.Target.MAIN && BodyReader.isUnauditedProtobuf(call)
                 ? registry.renew(resource, call.body(), request)
                 : null;
         Result result = renewed != null

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
-import io.myriad.apiserver.http.encoding.WholeBody;
+import io.myriad.apiserver.http.encoding.BufferedBody;
 
 /** The log verbosity for requests, shown at {@code /debug/flags} and changed by a PUT to {@code /debug/flags/v}. */
 public final class Verbosity implements NonResourcePaths.PathHandler {
@@ -33,7 +33,7 @@ public final class Verbosity implements NonResourcePaths.PathHandler {
         switch (call.path()) {
             case INDEX -> {
                 call.responseHeaders().set("Content-Type", "text/html; charset=utf-8");
-                WholeBody.send(call, 200, ("<html><body><a href=\"" + FLAG + "\">v</a> (the log level, now " + level
+                BufferedBody.send(call, 200, ("<html><body><a href=\"" + FLAG + "\">v</a> (the log level, now " + level
                         + ")</body></html>\n").getBytes(StandardCharsets.UTF_8));
             }
             case FLAG -> set(call);

@@ -31,7 +31,7 @@ record VersionParameters(boolean watch, String resourceVersion, String match, St
         String resourceVersion = query.text("resourceVersion");
         String match = query.text("resourceVersionMatch");
         Boolean initialEvents = query.has("sendInitialEvents") ? query.flag("sendInitialEvents") : null;
-        if (watch && initialEvents == null && match.isEmpty() && !isOne(resourceVersion)) {
+        if (watch && initialEvents == null && match.isEmpty() && !isSpecific(resourceVersion)) {
             initialEvents = true;
             match = "NotOlderThan";
         }
@@ -39,7 +39,7 @@ record VersionParameters(boolean watch, String resourceVersion, String match, St
     }
 
     /** Whether this is a specific resource version, that is, neither empty nor 0. */
-    private static boolean isOne(String resourceVersion) {
+    private static boolean isSpecific(String resourceVersion) {
         return !resourceVersion.isEmpty() && !resourceVersion.equals("0");
     }
 
@@ -62,7 +62,7 @@ record VersionParameters(boolean watch, String resourceVersion, String match, St
         }
         if (!watch && !continueToken.isEmpty()) {
             ContinueToken.decode(continueToken);
-            if (isOne(resourceVersion)) {
+            if (isSpecific(resourceVersion)) {
                 throw new StatusException(
                         Status.badRequest("specifying resource version is not allowed when using continue"));
             }

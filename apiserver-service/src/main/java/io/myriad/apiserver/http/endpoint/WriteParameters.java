@@ -108,7 +108,7 @@ final class WriteParameters {
         String text = query.text(name);
         try {
             return query.has(name) ? Long.valueOf(text) : null;
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             throw new StatusException(Status.badRequest(name + ": invalid number: \"" + text + "\""));
         }
     }

@@ -97,20 +97,20 @@ public final class ApiFrontend implements CallHandler {
         RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
         Runnable finished = metrics.started(call, info);
         try {
-            serveInTime(call, info);
-        } catch (StatusException refused) {
-            if (!call.answered()) {
-                results.writeFailure(call, refused.status());
+            serveWithDeadline(call, info);
+        } catch (StatusException e) {
+            if (!call.responseStarted()) {
+                results.writeFailure(call, e.status());
             }
-        } catch (ChunkedBody.ClientGoneException gone) {
-            log.debug("{} {}: {}", call.method(), call.path(), gone.getMessage());
-        } catch (RuntimeException | Error broken) {
-            log.error("Request failed: {} {}, audit ID {}", call.method(), call.path(), auditId, broken);
+        } catch (ChunkedBody.ClientGoneException e) {
+            log.debug("{} {}: {}", call.method(), call.path(), e.getMessage());
+        } catch (RuntimeException | Error e) {
+            log.error("Request failed: {} {}, audit ID {}", call.method(), call.path(), auditId, e);
             AuditedResponse recorded = call.audit();
             if (recorded != null) {
-                recorded.record().broken("request failed: " + broken);
+                recorded.record().panic("request failed: " + e);
             }
-            if (!call.answered()) {
+            if (!call.responseStarted()) {
                 results.writeFailure(call, Status.internal("request failed, audit ID " + auditId));
             }
         } finally {
@@ -129,21 +129,21 @@ public final class ApiFrontend implements CallHandler {
     }
 
     /** Serves a request under its deadline. Any failure after the deadline is reported as a timeout. */
-    private void serveInTime(HttpCall call, RequestInfo info) {
+    private void serveWithDeadline(HttpCall call, RequestInfo info) {
         if (info.isLongRunning()) {
             serve(call, info);
             return;
         }
-        try (RequestDeadlines.Running running = deadlines.begin(call.query().text("timeout"))) {
+        try (RequestDeadlines.Deadline running = deadlines.begin(call.query().text("timeout"))) {
             call.deadline(running);
             try {
                 serve(call, info);
-            } catch (RuntimeException failure) {
-                if (running.isLate()) {
+            } catch (RuntimeException e) {
+                if (running.isExpired()) {
                     metrics.terminated(call, info, 504);
                     throw timeout();
                 }
-                throw failure;
+                throw e;
             }
         }
     }
@@ -168,7 +168,7 @@ public final class ApiFrontend implements CallHandler {
     }
 
     private void serve(HttpCall call, RequestInfo info) {
-        User user = actor(call, info, audited(call, info));
+        User user = effectiveUser(call, info, audited(call, info));
         guards.credentials().remove(call.headers());
         Authorizer.Attributes attributes = info.attributes(user);
         if (!limits.admit(call, info, attributes)) {
@@ -182,14 +182,14 @@ public final class ApiFrontend implements CallHandler {
                 throw ResourceEndpoint.methodNotAllowed();
             }
             authorize(call, attributes);
-            int memory = bodies.take(call.body().length);
+            int memory = bodies.reserve(call.body().length);
             if (memory < 0) {
                 throw tooMany(call, info);
             }
             try {
                 router.route(call, info, user);
             } finally {
-                bodies.give(memory);
+                bodies.release(memory);
             }
         } finally {
             call.releaseSeats();
@@ -211,9 +211,9 @@ public final class ApiFrontend implements CallHandler {
         User user;
         try {
             user = authenticated(call);
-        } catch (StatusException unknown) {
+        } catch (StatusException e) {
             auditor.begin(call, info, null);
-            throw unknown;
+            throw e;
         }
         auditor.begin(call, info, user);
         return user;
@@ -227,7 +227,7 @@ public final class ApiFrontend implements CallHandler {
         }
         boolean verified = guards.certificates().verify(call.peerCertificates());
         if (verified) {
-            metrics.identified(call.peerCertificates().getFirst());
+            metrics.clientCertificateUsed(call.peerCertificates().getFirst());
         }
         String authorization = call.header("Authorization");
         String token = authorization.regionMatches(true, 0, "Bearer ", 0, 7)
@@ -245,7 +245,7 @@ public final class ApiFrontend implements CallHandler {
     }
 
     /** Returns the effective user: the impersonated one if there are impersonation headers, otherwise the sender. */
-    private User actor(HttpCall call, RequestInfo info, User sender) {
+    private User effectiveUser(HttpCall call, RequestInfo info, User sender) {
         User wanted = ImpersonationHeaders.read(call);
         if (wanted == null) {
             return sender;
@@ -253,7 +253,7 @@ public final class ApiFrontend implements CallHandler {
         Impersonation.Impersonated other = guards.impersonation().apply(wanted, info.attributes(sender));
         AuditedResponse recorded = call.audit();
         if (recorded != null) {
-            recorded.record().actsAs(other.user(), other.constraint());
+            recorded.record().impersonate(other.user(), other.constraint());
         }
         return other.user();
     }

@@ -27,19 +27,19 @@ import java.util.stream.Collectors;
 public final class ClientCertificates {
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String ANY_PURPOSE = "2.5.29.37.0";
-    private static final int MAX_REMEMBERED = 20_000;
-    private static final long REMEMBERED_MILLIS = 60_000;
+    private static final int MAX_CACHED = 20_000;
+    private static final long CACHE_MILLIS = 60_000;
 
-    private record Result(boolean good, long atMillis) {
+    private record Result(boolean valid, long atMillis) {
         /** Whether the cached result is still valid. It is not if the clock has been set back since. */
-        boolean counts(long nowMillis) {
-            return nowMillis >= atMillis && nowMillis - atMillis < REMEMBERED_MILLIS;
+        boolean isFresh(long nowMillis) {
+            return nowMillis >= atMillis && nowMillis - atMillis < CACHE_MILLIS;
         }
     }
 
     /** A set of CAs with its cached verification results, which are discarded when the CAs change. */
     private record Trust(List<X509Certificate> authorities, Set<TrustAnchor> anchors,
-            Map<X509Certificate, Result> remembered) {
+            Map<X509Certificate, Result> cache) {
         static Trust in(List<X509Certificate> authorities) {
             return new Trust(authorities, authorities.stream().map(authority -> new TrustAnchor(authority, null))
                     .collect(Collectors.toUnmodifiableSet()), new ConcurrentHashMap<>());
@@ -75,13 +75,13 @@ public final class ClientCertificates {
             return false;
         }
         long now = clock.millis();
-        Map<X509Certificate, Result> remembered = current.remembered;
+        Map<X509Certificate, Result> remembered = current.cache;
         Result known = remembered.get(chain.getFirst());
-        if (known != null && known.counts(now)) {
-            return known.good();
+        if (known != null && known.isFresh(now)) {
+            return known.valid();
         }
         boolean good = build(chain, current.anchors, now);
-        if (remembered.size() >= MAX_REMEMBERED) {
+        if (remembered.size() >= MAX_CACHED) {
             remembered.clear();
         }
         remembered.put(chain.getFirst(), new Result(good, now));
@@ -111,7 +111,7 @@ public final class ClientCertificates {
                 }
             }
             return isForClients(result.getTrustAnchor().getTrustedCert());
-        } catch (GeneralSecurityException notTrusted) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

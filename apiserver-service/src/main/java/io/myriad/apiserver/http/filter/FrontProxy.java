@@ -63,7 +63,7 @@ public final class FrontProxy {
         try {
             return CertificateSubject.of(certificate)
                     .commonName();
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }

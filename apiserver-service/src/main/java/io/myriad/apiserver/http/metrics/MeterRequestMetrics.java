@@ -246,7 +246,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
     }
 
     @Override
-    public void identified(X509Certificate certificate) {
+    public void clientCertificateUsed(X509Certificate certificate) {
         certificateSeconds.record(Math.max(0, (certificate.getNotAfter().getTime() - clock.millis()) / 1e3));
     }
 

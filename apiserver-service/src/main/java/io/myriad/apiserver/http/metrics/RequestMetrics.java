@@ -11,7 +11,7 @@ public interface RequestMetrics {
     Runnable started(HttpCall call, RequestInfo info);
 
     /** Records the remaining lifetime of a client certificate that authenticated a request. */
-    void identified(X509Certificate certificate);
+    void clientCertificateUsed(X509Certificate certificate);
 
     /** Records a request that the server terminated in self-defense: 429 for overload, 504 for a timeout. */
     void terminated(HttpCall call, RequestInfo info, int code);

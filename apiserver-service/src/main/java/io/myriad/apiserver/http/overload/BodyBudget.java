@@ -13,7 +13,7 @@ public final class BodyBudget {
     public static final String UNKNOWN = "";
 
     private final long max;
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong reserved = new AtomicLong();
     private final Map<String, Long> held = new ConcurrentHashMap<>();
 
     public BodyBudget(long max) {
@@ -21,27 +21,27 @@ public final class BodyBudget {
     }
 
     /** Reserves memory for a user, which must be released later. Returns false if the user's share is exhausted. */
-    public boolean take(String caller, int bytes) {
+    public boolean reserve(String caller, int bytes) {
         if (bytes == 0) {
             return true;
         }
-        long all = taken.addAndGet(bytes);
+        long all = reserved.addAndGet(bytes);
         if (held.merge(caller, (long) bytes, Long::sum) <= max - all) {
             return true;
         }
-        give(caller, bytes);
+        release(caller, bytes);
         return false;
     }
 
-    public void give(String caller, int bytes) {
+    public void release(String caller, int bytes) {
         if (bytes > 0) {
             held.computeIfPresent(caller, (same, all) -> all == bytes ? null : all - bytes);
-            taken.addAndGet(-bytes);
+            reserved.addAndGet(-bytes);
         }
     }
 
     /** Returns the memory reserved by all users. */
-    public long taken() {
-        return taken.get();
+    public long reserved() {
+        return reserved.get();
     }
 }

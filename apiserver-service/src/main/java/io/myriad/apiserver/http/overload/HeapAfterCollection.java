@@ -22,7 +22,7 @@ public final class HeapAfterCollection {
     private final LongSupplier nanoTime;
     private final LongSupplier collectionCount;
     private final IntSupplier percentLeft;
-    private final RecentLeast percents = new RecentLeast(SAMPLES);
+    private final WindowedMinimum percents = new WindowedMinimum(SAMPLES);
     private long collections;
     private long collectedNanos;
 

@@ -16,13 +16,13 @@ public final class LargeRequests {
 
     private final int kibibytes;
     private final Semaphore free;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** @param bytes the total memory budget */
-    public LargeRequests(long bytes, Duration patience) {
+    public LargeRequests(long bytes, Duration timeout) {
         this.kibibytes = (int) Math.clamp(bytes >> 10, 1, Integer.MAX_VALUE);
         this.free = new Semaphore(kibibytes, true);
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -30,20 +30,20 @@ public final class LargeRequests {
      *
      * @return the amount to release later, or -1 on timeout
      */
-    public int take(int bodyBytes) {
+    public int reserve(int bodyBytes) {
         if (bodyBytes <= SMALL_BYTES) {
             return 0;
         }
         int wanted = (int) Math.min(kibibytes, (long) bodyBytes * FACTOR >> 10);
         try {
-            return free.tryAcquire(wanted, patience.toNanos(), TimeUnit.NANOSECONDS) ? wanted : -1;
+            return free.tryAcquire(wanted, timeout.toNanos(), TimeUnit.NANOSECONDS) ? wanted : -1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return -1;
         }
     }
 
-    public void give(int taken) {
+    public void release(int taken) {
         free.release(taken);
     }
 }

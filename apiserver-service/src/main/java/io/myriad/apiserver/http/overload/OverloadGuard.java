@@ -18,9 +18,9 @@ import io.myriad.apiserver.isolation.Isolated;
  */
 public final class OverloadGuard implements AutoCloseable {
     /** The threshold above which requests are rejected with 429. */
-    static final Load REFUSING = new Load(60, 2_000, 1_000, 92);
+    static final Load REJECT_THRESHOLD = new Load(60, 2_000, 1_000, 92);
     /** The threshold above which connections are closed and new ones are refused. */
-    static final Load CLOSING = new Load(80, 10_000, 5_000, 97);
+    static final Load CLOSE_THRESHOLD = new Load(80, 10_000, 5_000, 97);
     private static final long INTERVAL_MILLIS = 500;
     private static final Logger log = LoggerFactory.getLogger(OverloadGuard.class);
 
@@ -37,26 +37,26 @@ public final class OverloadGuard implements AutoCloseable {
      * @param heapPercent see {@link Load}
      * @param closing called after each measurement with whether connections must be shed
      */
-    public void start(IntSupplier buffersPercent, StandingDelay queue, List<StandingDelay> loops,
+    public void start(IntSupplier buffersPercent, QueueDelayProbe queue, List<QueueDelayProbe> loops,
             IntSupplier heapPercent,
             Consumer<Boolean> closing) {
         timer.scheduleWithFixedDelay(() -> Isolated.run(log, "measure the load", () -> {
             queue.probe();
-            loops.forEach(StandingDelay::probe);
+            loops.forEach(QueueDelayProbe::probe);
             measured(new Load(buffersPercent.getAsInt(), queue.millis(),
-                    loops.stream().mapToLong(StandingDelay::millis).max().orElse(0), heapPercent.getAsInt()));
-            closing.accept(load.exceeds(CLOSING));
+                    loops.stream().mapToLong(QueueDelayProbe::millis).max().orElse(0), heapPercent.getAsInt()));
+            closing.accept(load.exceeds(CLOSE_THRESHOLD));
         }), INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void measured(Load now) {
         Load before = load;
         load = now;
-        if (now.exceeds(CLOSING) && !before.exceeds(CLOSING)) {
+        if (now.exceeds(CLOSE_THRESHOLD) && !before.exceeds(CLOSE_THRESHOLD)) {
             log.warn("Overloaded, closing connections: {}", now);
-        } else if (now.exceeds(REFUSING) && !before.exceeds(REFUSING)) {
+        } else if (now.exceeds(REJECT_THRESHOLD) && !before.exceeds(REJECT_THRESHOLD)) {
             log.warn("Overloaded, rejecting requests: {}", now);
-        } else if (before.exceeds(REFUSING) && !now.exceeds(REFUSING)) {
+        } else if (before.exceeds(REJECT_THRESHOLD) && !now.exceeds(REJECT_THRESHOLD)) {
             log.info("No longer overloaded, accepting requests");
         }
     }
@@ -66,8 +66,8 @@ public final class OverloadGuard implements AutoCloseable {
     }
 
     /** Whether requests are currently rejected, except for exempt and leader election requests. */
-    boolean refuses() {
-        return load.exceeds(REFUSING);
+    boolean rejectsRequests() {
+        return load.exceeds(REJECT_THRESHOLD);
     }
 
     @Override

@@ -22,26 +22,26 @@ import io.myriad.apiserver.http.call.RequestInfo;
 public final class RequestLimits {
     /** The number of listed objects per seat in the work estimate. */
     private static final int OBJECTS_PER_SEAT = 100;
-    private static final int MOST_SEATS = 10;
+    private static final int MAX_SEATS = 10;
 
     private final FlowControl control;
     private final ToLongFunction<RequestInfo> objects;
     private final BodyBudget waitingBodies;
-    private final Duration patience;
+    private final Duration maxQueueWait;
     private final OverloadGuard overload;
 
     /**
      * @param objects estimates the number of objects in a list without selectors, without blocking
      * @param waitingBodies the memory budget for the bodies of queued requests
-     * @param patience the maximum time a request is queued
+     * @param maxQueueWait the maximum time a request is queued
      * @param overload reports when the server is overloaded
      */
     public RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
-            Duration patience, OverloadGuard overload) {
+            Duration maxQueueWait, OverloadGuard overload) {
         this.control = control;
         this.objects = objects;
         this.waitingBodies = waitingBodies;
-        this.patience = patience;
+        this.maxQueueWait = maxQueueWait;
         this.overload = overload;
     }
 
@@ -58,10 +58,10 @@ public final class RequestLimits {
         if (!flow.levelUid().isEmpty()) {
             headers.set("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
         }
-        Flow.Seats seats = overload.refuses() && !flow.isVital()
+        Flow.Seats seats = overload.rejectsRequests() && !flow.bypassesLoadShedding()
                 ? null
-                : flow.take(request, Math.min(seats(call, info), flow.widest()));
-        if (seats == null || seats.waits() && !await(seats, request.user().name(), call)) {
+                : flow.acquire(request, Math.min(seats(call, info), flow.maxSeats()));
+        if (seats == null || seats.isQueued() && !await(seats, request.user().name(), call)) {
             headers.setInt("Retry-After", flow.retrySeconds());
             PlainText.respond(call, 429, "Too many requests, please try again later.\n", true);
             return false;
@@ -73,31 +73,31 @@ public final class RequestLimits {
     private boolean await(Flow.Seats seats, String user, HttpCall call) {
         int length = call.body().length;
         int bodyBytes = length <= LargeRequests.SMALL_BYTES ? 0 : length;
-        if (!waitingBodies.take(user, bodyBytes)) {
+        if (!waitingBodies.reserve(user, bodyBytes)) {
             return seats.await(Duration.ZERO);
         }
         long start = System.nanoTime();
         try {
-            return seats.await(patience);
+            return seats.await(maxQueueWait);
         } finally {
             call.warnings().waited(System.nanoTime() - start);
-            waitingBodies.give(user, bodyBytes);
+            waitingBodies.release(user, bodyBytes);
         }
     }
 
     /** Returns the work estimate of a request, in seats. */
     private int seats(HttpCall call, RequestInfo info) {
-        boolean lists = info.verb().equals("list") || info.verb().equals("watch") && sendsObjects(call);
+        boolean lists = info.verb().equals("list") || info.verb().equals("watch") && sendsInitialEvents(call);
         // A field selector is assumed to use an index and to match few objects, such as the pods of one node.
         if (!lists || !info.name().isEmpty() || !info.fieldSelector().isEmpty()) {
             return 1;
         }
         long listed = Math.min(objects.applyAsLong(info), limit(call));
-        return (int) Math.clamp(Math.ceilDiv(listed, OBJECTS_PER_SEAT), 1, MOST_SEATS);
+        return (int) Math.clamp(Math.ceilDiv(listed, OBJECTS_PER_SEAT), 1, MAX_SEATS);
     }
 
     /** Whether a watch starts with initial events for all objects. */
-    private static boolean sendsObjects(HttpCall call) {
+    private static boolean sendsInitialEvents(HttpCall call) {
         String version = call.query().text("resourceVersion");
         return version.isEmpty() || version.equals("0") || call.query().flag("sendInitialEvents");
     }
@@ -107,7 +107,7 @@ public final class RequestLimits {
         try {
             long limit = text.isEmpty() ? 0 : Long.parseLong(text);
             return limit > 0 ? limit : Long.MAX_VALUE;
-        } catch (NumberFormatException rejectedLater) {
+        } catch (NumberFormatException e) {
             return 1;
         }
     }

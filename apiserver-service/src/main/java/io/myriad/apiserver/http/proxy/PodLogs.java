@@ -26,8 +26,8 @@ final class PodLogs {
         if (!query.text("sinceTime").isEmpty()) {
             try {
                 Timestamps.parse(query.text("sinceTime"));
-            } catch (DateTimeException malformed) {
-                throw new StatusException(Status.badRequest("sinceTime: " + malformed.getMessage()));
+            } catch (DateTimeException e) {
+                throw new StatusException(Status.badRequest("sinceTime: " + e.getMessage()));
             }
         }
         List<FieldError> errors = new ArrayList<>();
@@ -66,14 +66,14 @@ final class PodLogs {
         }
         try {
             return Long.valueOf(query.text(name));
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             throw new StatusException(Status.badRequest("strconv.ParseInt: parsing \"" + query.text(name)
                     + "\": invalid syntax"));
         }
     }
 
     /** Converts a kubelet's error response to a Status. */
-    static Status refusal(int code, String text, String pod) {
+    static Status kubeletError(int code, String text, String pod) {
         String request = " ( pods/log " + pod + ")";
         return switch (code) {
             case 400 -> Status.badRequest(text);

@@ -33,7 +33,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
  */
 public final class PodStreams {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final int MAX_REFUSAL_BYTES = 64 << 10;
+    private static final int MAX_ERROR_BYTES = 64 << 10;
     /** The fields of PodExecOptions, and the kubelet's query parameters for them. */
     private static final List<Map.Entry<String, String>> STREAMS = List.of(Map.entry("stdin", "input"),
             Map.entry("stdout", "output"), Map.entry("stderr", "error"), Map.entry("tty", "tty"));
@@ -67,11 +67,11 @@ public final class PodStreams {
     private static void sendLog(BackendResponse response, Exchange exchange, HttpCall call, String pod)
             throws IOException {
         if (response.status() / 100 != 2) {
-            throw new StatusException(PodLogs.refusal(response.status(),
-                    new String(response.body().readNBytes(MAX_REFUSAL_BYTES), StandardCharsets.UTF_8), pod));
+            throw new StatusException(PodLogs.kubeletError(response.status(),
+                    new String(response.body().readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8), pod));
         }
         ResponseStream client;
-        if (WebSocketHandshake.wanted(call)) {
+        if (WebSocketHandshake.isRequested(call)) {
             client = WebSocketHandshake.openBytes(call);
         } else {
             call.responseHeaders().set("Content-Type", "text/plain");

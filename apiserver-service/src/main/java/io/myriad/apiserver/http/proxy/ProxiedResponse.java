@@ -105,21 +105,21 @@ public final class ProxiedResponse {
                 }
             }
             body.end();
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException e) {
             body.abort();
-            throw failure;
+            throw e;
         }
     }
 
     private static int read(InputStream in, byte[] buffer, boolean upgraded) throws IOException {
         try {
             return in.read(buffer);
-        } catch (IOException failure) {
+        } catch (IOException e) {
             if (upgraded) {
                 // Backends reset the connection if a client's ping arrives after their last message.
                 return -1;
             }
-            throw failure;
+            throw e;
         }
     }
 }

@@ -113,9 +113,9 @@ public final class ReverseProxy {
         try (Exchange exchange = client.exchange(route.backend())) {
             call.onAbandoned(exchange::abort);
             responder.respond(exchange.send(request), exchange);
-        } catch (IOException failure) {
-            if (!call.answered()) {
-                failed.accept(HttpsClients.reason(failure));
+        } catch (IOException e) {
+            if (!call.responseStarted()) {
+                failed.accept(HttpsClients.reason(e));
             }
         }
     }

@@ -51,7 +51,7 @@ final class SpdyTranslation {
                 runCommand(call, response, exchange, options);
                 return;
             }
-            ResponseStream client = WebSocketHandshake.openDialogue(call, protocol, exchange.upgraded());
+            ResponseStream client = WebSocketHandshake.openDuplex(call, protocol, exchange.upgraded());
             if (client != null) {
                 ReverseProxy.tunnel(response, exchange, client);
             }
@@ -61,7 +61,7 @@ final class SpdyTranslation {
     private static void runCommand(HttpCall call, BackendResponse response, Exchange exchange, ObjectNode options)
             throws IOException {
         try (SpdyCommand command = new SpdyCommand(exchange.upgraded(), options)) {
-            ResponseStream client = WebSocketHandshake.openDialogue(call, COMMAND, command);
+            ResponseStream client = WebSocketHandshake.openDuplex(call, COMMAND, command);
             if (client == null) {
                 return;
             }

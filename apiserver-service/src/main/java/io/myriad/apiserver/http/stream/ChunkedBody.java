@@ -20,29 +20,29 @@ public final class ChunkedBody implements ByteSink {
         }
     }
 
-    private static final int CHUNKS_UNDER_WAY = 8;
+    private static final int MAX_CHUNKS_IN_FLIGHT = 8;
     private static final int STALL_TIMEOUT_SECONDS = 60;
 
     private final ResponseStream stream;
-    private final Semaphore permits = new Semaphore(CHUNKS_UNDER_WAY);
-    private final ChunkSink gathered;
+    private final Semaphore permits = new Semaphore(MAX_CHUNKS_IN_FLIGHT);
+    private final ChunkSink buffered;
     private long written;
 
     public ChunkedBody(ResponseStream stream) {
         this.stream = stream;
-        this.gathered = new ChunkSink(stream, this::send);
+        this.buffered = new ChunkSink(stream, this::send);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
         written += length;
-        gathered.write(bytes, offset, length);
+        buffered.write(bytes, offset, length);
     }
 
     @Override
     public void write(int b) {
         written++;
-        gathered.write(b);
+        buffered.write(b);
     }
 
     /** Returns the number of bytes written, excluding chunks passed to {@link #send}. */
@@ -65,7 +65,7 @@ public final class ChunkedBody implements ByteSink {
                 full.drop();
                 throw new ClientGoneException("client stopped reading for " + STALL_TIMEOUT_SECONDS + " s");
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             full.drop();
             throw new ClientGoneException("interrupted");
@@ -81,19 +81,19 @@ public final class ChunkedBody implements ByteSink {
 
     /** Sends the buffered data. */
     public void flush() {
-        gathered.flush();
+        buffered.flush();
     }
 
     /** Sends the remaining data and ends the body. */
     public void end() {
-        gathered.flush();
-        gathered.drop();
+        buffered.flush();
+        buffered.drop();
         stream.end();
     }
 
     /** Aborts the response, so that the client sees a truncated body. */
     public void abort() {
-        gathered.drop();
+        buffered.drop();
         stream.abort();
     }
 }

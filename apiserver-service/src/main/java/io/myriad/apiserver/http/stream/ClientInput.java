@@ -72,7 +72,7 @@ public final class ClientInput implements BackendRequest.Body {
                 channel.eventLoop().execute(() -> channel.config().setAutoRead(pieces.size() < MAX_PIECES));
             }
             return piece == END ? null : piece;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }

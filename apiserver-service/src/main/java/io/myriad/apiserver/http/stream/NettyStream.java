@@ -96,7 +96,7 @@ public final class NettyStream implements ResponseStream {
     }
 
     @Override
-    public boolean keepsPieces() {
+    public boolean preservesMessageBoundaries() {
         return form != Form.BODY && form != Form.TUNNEL;
     }
 
@@ -188,7 +188,7 @@ public final class NettyStream implements ResponseStream {
     }
 
     /** Called on the event loop when the client has disconnected. */
-    public void lost() {
+    public void disconnected() {
         if (closed) {
             return;
         }

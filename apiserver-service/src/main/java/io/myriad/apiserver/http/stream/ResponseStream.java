@@ -21,7 +21,7 @@ public interface ResponseStream {
     boolean closed();
 
     /** Whether the protocol preserves write boundaries, as WebSocket messages do. */
-    boolean keepsPieces();
+    boolean preservesMessageBoundaries();
 
     /** Writes a buffer and takes ownership of it. */
     void write(ByteBuf data);

@@ -10,7 +10,7 @@ public interface ResponseWriter {
     SocketAddress remoteAddress();
 
     /** Runs the request's handler. A complete response that it sends may be delivered after it returns. */
-    default void during(Runnable handler) {
+    default void runHandler(Runnable handler) {
         handler.run();
     }
 
@@ -32,7 +32,7 @@ public interface ResponseWriter {
     ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form);
 
     /** Upgrades the connection to a bidirectional binary WebSocket; the client's messages go to {@code messages}. */
-    ResponseStream dialogue(HttpHeaders headers, OutputStream messages);
+    ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages);
 
     /** Responds with 101 and turns the connection into a tunnel; the client's data then goes to {@code server}. */
     ResponseStream tunnel(HttpHeaders headers, OutputStream server);

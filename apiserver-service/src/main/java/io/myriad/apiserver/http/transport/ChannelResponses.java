@@ -34,8 +34,8 @@ import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 
 /**
- * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of {@link ResponseWriter}
- * may be called from any thread, the others on the channel's event loop.
+ * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of
+ * {@link ResponseWriter} may be called from any thread, the others on the channel's event loop.
  */
 final class ChannelResponses implements ResponseWriter {
     private final ChannelHandlerContext ctx;
@@ -45,7 +45,7 @@ final class ChannelResponses implements ResponseWriter {
     private final Runnable switching;
     private final @Nullable SocketAddress remoteAddress;
     private boolean keepAlive = true;
-    private @Nullable Future<?> takeDeadline;
+    private @Nullable Future<?> writeDeadline;
     private @Nullable NettyStream stream;
     private @Nullable Runnable onAbandoned;
 
@@ -116,7 +116,7 @@ final class ChannelResponses implements ResponseWriter {
         }
         ctx.executor().execute(() -> {
             prepare(response);
-            expectTaken(ctx.writeAndFlush(response));
+            closeIfUnread(ctx.writeAndFlush(response));
             ended();
         });
     }
@@ -136,7 +136,7 @@ final class ChannelResponses implements ResponseWriter {
             stream = opened;
             ctx.write(response);
             if (!ctx.channel().isActive()) {
-                opened.lost();
+                opened.disconnected();
             }
         });
         return opened;
@@ -148,7 +148,7 @@ final class ChannelResponses implements ResponseWriter {
     }
 
     @Override
-    public ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
+    public ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
         return switchProtocols(headers, NettyStream.Form.BINARY_MESSAGES, reader -> {
             WebSocketReader.install(reader, true);
             TunnelReader.install(reader, messages);
@@ -168,7 +168,7 @@ final class ChannelResponses implements ResponseWriter {
         }
         NettyStream opened = new NettyStream(ctx, connection(ctx), form,
                 form == NettyStream.Form.TUNNEL
-                        ? () -> TunnelReader.finish(ctx, listener.limits().takeTimeoutMillis())
+                        ? () -> TunnelReader.finish(ctx, listener.limits().writeTimeoutMillis())
                         : this::ended);
         ctx.executor().execute(() -> {
             keepAlive = false;
@@ -182,7 +182,7 @@ final class ChannelResponses implements ResponseWriter {
                 ctx.pipeline().remove(HttpServerCodec.class);
                 ctx.channel().config().setAutoRead(true);
             } else {
-                opened.lost();
+                opened.disconnected();
             }
         });
         return opened;
@@ -206,11 +206,11 @@ final class ChannelResponses implements ResponseWriter {
     }
 
     /** Closes the channel if the client does not read the end of its response in time. On the event loop. */
-    void expectTaken(ChannelFuture written) {
-        if (written.isDone() || takeDeadline != null) {
+    void closeIfUnread(ChannelFuture written) {
+        if (written.isDone() || writeDeadline != null) {
             return;
         }
-        takeDeadline = ctx.executor().schedule(() -> {
+        writeDeadline = ctx.executor().schedule(() -> {
             listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
             if (http2) {
                 // Reset explicitly: Netty does not once the end of the stream is queued, even if flow control still
@@ -218,11 +218,11 @@ final class ChannelResponses implements ResponseWriter {
                 ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
             }
             ctx.channel().unsafe().close(ctx.channel().voidPromise());
-        }, listener.limits().takeTimeoutMillis(), TimeUnit.MILLISECONDS);
+        }, listener.limits().writeTimeoutMillis(), TimeUnit.MILLISECONDS);
         written.addListener(done -> {
-            if (takeDeadline != null) {
-                takeDeadline.cancel(false);
-                takeDeadline = null;
+            if (writeDeadline != null) {
+                writeDeadline.cancel(false);
+                writeDeadline = null;
             }
         });
     }
@@ -235,9 +235,9 @@ final class ChannelResponses implements ResponseWriter {
     }
 
     /** Called when the client has disconnected. */
-    void lost() {
+    void disconnected() {
         if (stream != null) {
-            stream.lost();
+            stream.disconnected();
         } else if (onAbandoned != null) {
             onAbandoned.run();
         }

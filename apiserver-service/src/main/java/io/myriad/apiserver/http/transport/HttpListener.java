@@ -55,7 +55,7 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.overload.BodyBudget;
-import io.myriad.apiserver.http.overload.StandingDelay;
+import io.myriad.apiserver.http.overload.QueueDelayProbe;
 import io.myriad.metrics.HeapShare;
 
 /**
@@ -87,13 +87,13 @@ public final class HttpListener implements AutoCloseable {
      *         upstream's TCP keep-alive, a client that was paused for a minute keeps its watches
      * @param lingerMillis how long a rejected client may pause while still sending its request, and how long a client
      *         has to read a protocol error
-     * @param takeTimeoutMillis how long the end of a response waits for a client that does not read
+     * @param writeTimeoutMillis how long the end of a response waits for a client that does not read
      * @param tooLargeBody the response body for an API request that is too large
      */
     public record Limits(int maxConnections, int maxHandshakes, int maxHeadBytes, int maxBodyBytes,
             long maxUnfinishedBodyBytes, int maxStreams, int maxResets, int windowBytes, long tlsTimeoutMillis,
             long headTimeoutMillis, long bodyTimeoutMillis, long idleTimeoutMillis, long keepAliveMillis,
-            long keepAliveTimeoutMillis, long lingerMillis, long takeTimeoutMillis, String tooLargeBody) {
+            long keepAliveTimeoutMillis, long lingerMillis, long writeTimeoutMillis, String tooLargeBody) {
         /** Returns the default limits, which are upstream's where it has any. */
         public static Limits standard(int maxStreams) {
             // The reset limit is far above Netty's default, because informers end their watches by resetting streams.
@@ -116,7 +116,7 @@ public final class HttpListener implements AutoCloseable {
      */
     private static final long GO_AWAY_MILLIS = 1_000;
     /** How long in-flight requests may take to finish on a connection that is shed under overload. */
-    private static final long LEAVE_SECONDS = 5;
+    private static final long CLOSE_GRACE_SECONDS = 5;
 
     static final AttributeKey<List<X509Certificate>> PEER_CERTIFICATES = AttributeKey
             .valueOf(HttpListener.class, "peer-certificates");
@@ -135,7 +135,7 @@ public final class HttpListener implements AutoCloseable {
     private final EventLoopGroup localLoops;
     private final ExecutorService callThreads;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final Set<InProcessResponse> localAnswers = ConcurrentHashMap.newKeySet();
+    private final Set<InProcessResponse> localResponses = ConcurrentHashMap.newKeySet();
     private final AtomicInteger callsInFlight = new AtomicInteger();
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger handshakes = new AtomicInteger();
@@ -163,11 +163,11 @@ public final class HttpListener implements AutoCloseable {
                 .newThreadPerTaskExecutor(Thread.ofVirtual().name("apiserver-call-", 0).factory());
         try {
             this.listening = bind(address);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException e) {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             localLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             callThreads.shutdown();
-            throw failure;
+            throw e;
         }
     }
 
@@ -196,12 +196,12 @@ public final class HttpListener implements AutoCloseable {
                 });
         try {
             return bootstrap.bind(address).syncUninterruptibly().channel();
-        } catch (Exception failure) {
-            if (failure instanceof IOException io) {
+        } catch (Exception e) {
+            if (e instanceof IOException io) {
                 throw new IOException("failed to listen on " + address.getAddress().getHostAddress() + ":"
                         + address.getPort() + ": " + io.getMessage(), io);
             }
-            throw failure;
+            throw e;
         }
     }
 
@@ -256,7 +256,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Returns the memory used by partially received request bodies, in bytes. */
     public long unfinishedBodyBytes() {
-        return bodies.taken();
+        return bodies.reserved();
     }
 
     /** Returns the counters of rejected connections and requests. */
@@ -274,11 +274,11 @@ public final class HttpListener implements AutoCloseable {
             String caller;
             try {
                 caller = handler.caller(head);
-            } catch (StatusException nobody) {
-                refused.accept(nobody);
+            } catch (StatusException e) {
+                refused.accept(e);
                 return;
-            } catch (RuntimeException broken) {
-                log.error("Failed to authenticate {} {}", head.method(), head.path(), broken);
+            } catch (RuntimeException e) {
+                log.error("Failed to authenticate {} {}", head.method(), head.path(), e);
                 refused.accept(new StatusException(Status.internal("failed to authenticate the request")));
                 return;
             }
@@ -306,15 +306,15 @@ public final class HttpListener implements AutoCloseable {
 
     void dispatch(HttpCall call) {
         callsInFlight.incrementAndGet();
-        callThreads.execute(() -> call.during(() -> handle(call)));
+        callThreads.execute(() -> call.runHandler(() -> handle(call)));
     }
 
     private void handle(HttpCall call) {
         try {
             handler.handle(call);
-        } catch (Throwable failure) {
-            log.error("Handler failed: {} {}", call.method(), call.path(), failure);
-            if (!call.answered()) {
+        } catch (Throwable e) {
+            log.error("Handler failed: {} {}", call.method(), call.path(), e);
+            if (!call.responseStarted()) {
                 call.respond(500, new byte[0]);
             }
         } finally {
@@ -323,15 +323,15 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Returns probes for the queueing delay of each event loop. */
-    public List<StandingDelay> loopDelays() {
-        List<StandingDelay> delays = new ArrayList<>();
-        loops.forEach(loop -> delays.add(new StandingDelay(loop, System::nanoTime)));
+    public List<QueueDelayProbe> loopDelays() {
+        List<QueueDelayProbe> delays = new ArrayList<>();
+        loops.forEach(loop -> delays.add(new QueueDelayProbe(loop, System::nanoTime)));
         return delays;
     }
 
     /** Returns a probe for how long requests wait for a thread. */
-    public StandingDelay queueDelay() {
-        return new StandingDelay(callThreads, System::nanoTime);
+    public QueueDelayProbe queueDelay() {
+        return new QueueDelayProbe(callThreads, System::nanoTime);
     }
 
     /** Returns an event loop for an in-process response. */
@@ -346,18 +346,18 @@ public final class HttpListener implements AutoCloseable {
 
     /** Tracks an in-process response, so that it is aborted when the listener closes. */
     void remember(InProcessResponse answer) {
-        localAnswers.add(answer);
+        localResponses.add(answer);
     }
 
     void forget(InProcessResponse answer) {
-        localAnswers.remove(answer);
+        localResponses.remove(answer);
     }
 
     void connectionFailed(Throwable cause) {
         if (cause instanceof Http2Exception || cause instanceof CorruptedWebSocketFrameException) {
             rejections.add(RejectionCounter.Reason.PROTOCOL);
         }
-        if (isClientsFault(cause)) {
+        if (isClientError(cause)) {
             log.debug("Connection closed: {}", cause.toString());
         } else {
             log.warn("Connection error: {}", cause.toString());
@@ -365,7 +365,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Whether a connection failed because its client disconnected or violated the protocol, which needs no warning. */
-    static boolean isClientsFault(Throwable cause) {
+    static boolean isClientError(Throwable cause) {
         return cause instanceof IOException || cause instanceof DecoderException || cause instanceof Http2Exception
                 || cause instanceof PrematureChannelClosureException;
     }
@@ -410,7 +410,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Returns the number of HTTP/2 connections that have not been sent a GOAWAY. */
-    public int settledCount() {
+    public int sheddableCount() {
         int count = 0;
         for (Channel connection : connections) {
             count += stays(connection) ? 1 : 0;
@@ -424,7 +424,7 @@ public final class HttpListener implements AutoCloseable {
      * @param number the maximum number of connections
      * @return the chosen connections, as identified by {@code ResponseStream.connection}
      */
-    public Set<Object> sendAway(int number) {
+    public Set<Object> sendGoAway(int number) {
         // The group is ordered by hash code, so the choice is independent of a connection's age.
         Set<Object> chosen = new HashSet<>();
         for (Channel connection : connections) {
@@ -450,7 +450,7 @@ public final class HttpListener implements AutoCloseable {
             if (leaving.contains(connection)) {
                 rejections.add(RejectionCounter.Reason.OVERLOAD);
                 connection.eventLoop().schedule(() -> connection.unsafe().close(connection.voidPromise()),
-                        LEAVE_SECONDS, TimeUnit.SECONDS);
+                        CLOSE_GRACE_SECONDS, TimeUnit.SECONDS);
             }
         }
     }
@@ -460,7 +460,7 @@ public final class HttpListener implements AutoCloseable {
         draining = true;
         InProcessTransport.closed(this);
         listening.close().awaitUninterruptibly();
-        sendAway(Integer.MAX_VALUE);
+        sendGoAway(Integer.MAX_VALUE);
         List<Future<?>> told = new ArrayList<>();
         for (Channel connection : connections) {
             HttpServerHandler http1 = connection.pipeline().get(HttpServerHandler.class);
@@ -475,10 +475,10 @@ public final class HttpListener implements AutoCloseable {
      * Waits until all in-flight requests have finished, all HTTP/2 connections that were sent a GOAWAY have closed, and
      * HTTP/1.1 connections have been idle for a moment.
      *
-     * @param patience the timeout
+     * @param timeout the timeout
      */
-    public void awaitDrained(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public void awaitDrained(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             // Check in this order: a connection's last request is counted as in flight before its leaving flag is
             // cleared.
@@ -486,7 +486,7 @@ public final class HttpListener implements AutoCloseable {
                     && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(10);
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -496,7 +496,7 @@ public final class HttpListener implements AutoCloseable {
     public void close() {
         draining = true;
         InProcessTransport.closed(this);
-        localAnswers.forEach(InProcessResponse::broke);
+        localResponses.forEach(InProcessResponse::broken);
         listening.close().awaitUninterruptibly();
         List<Future<?>> closed = new ArrayList<>();
         for (Channel connection : connections) {

@@ -236,7 +236,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         ctx.executor().execute(() -> {
             if (state == State.IDENTIFYING) {
                 then.run();
-                goOn(ctx);
+                resume(ctx);
             }
         });
     }
@@ -339,7 +339,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
             response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
         ChannelFuture written = ctx.writeAndFlush(response);
-        responses().expectTaken(written);
+        responses().closeIfUnread(written);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(listener.limits().bodyTimeoutMillis());
         written.addListener(done -> {
             if (http2) {
@@ -399,7 +399,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         if (!responses().keepsAlive()) {
-            responses().expectTaken(ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
+            responses()
+                    .closeIfUnread(ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
             return;
         }
         state = State.HEAD;
@@ -407,11 +408,11 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         if (listener.draining()) {
             stopping(); // This response started before the shutdown, so it did not ask the client to reconnect.
         }
-        goOn(ctx);
+        resume(ctx);
     }
 
     /** Processes the queued messages and resumes reading. */
-    private void goOn(ChannelHandlerContext ctx) {
+    private void resume(ChannelHandlerContext ctx) {
         while (!waits() && !pipelined.isEmpty()) {
             Object message = pipelined.remove();
             try {
@@ -437,7 +438,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext ctx) {
         cancelBodyDeadline();
         body.drop();
-        responses().lost();
+        responses().disconnected();
         if (upload != null) {
             upload.discard();
         }

@@ -71,7 +71,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     }
 
     @Override
-    public void during(Runnable handler) {
+    public void runHandler(Runnable handler) {
         handling = Thread.currentThread();
         handler.run();
         handling = null;
@@ -114,7 +114,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     }
 
     @Override
-    public ResponseStream dialogue(HttpHeaders headers, OutputStream messages) {
+    public ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
         throw new IllegalStateException("WebSocket is not supported in process");
     }
 
@@ -167,7 +167,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     }
 
     @Override
-    public boolean keepsPieces() {
+    public boolean preservesMessageBoundaries() {
         return false;
     }
 
@@ -275,8 +275,8 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     }
 
     /** Stops delivery, and notifies the server of a disconnect unless the response was complete. */
-    private void lose(@Nullable Runnable farewell) {
-        List<Runnable> told = new ArrayList<>(2);
+    private void lose(@Nullable Runnable lastCallback) {
+        List<Runnable> callbacks = new ArrayList<>(2);
         lock.lock();
         try {
             if (closed) {
@@ -285,12 +285,12 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
             closed = true;
             head = null;
             if (!ended && onClosed != null) {
-                told.add(onClosed);
+                callbacks.add(onClosed);
             }
-            last = ended && last == null ? null : farewell;
+            last = ended && last == null ? null : lastCallback;
             for (Piece piece : pieces) {
                 if (piece.sent != null) {
-                    told.add(piece.sent);
+                    callbacks.add(piece.sent);
                 }
             }
             pieces.clear();
@@ -300,12 +300,12 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
             lock.unlock();
         }
         listener.forget(this);
-        told.forEach(loop::execute);
+        callbacks.forEach(loop::execute);
         deliverSoon();
     }
 
     /** Aborts the response like a broken connection, when the listener closes. */
-    void broke() {
+    void broken() {
         lose(() -> receiver.broke("server closed"));
     }
 

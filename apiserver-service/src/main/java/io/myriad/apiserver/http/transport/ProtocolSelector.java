@@ -115,8 +115,8 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
         try {
             connection.local().flowController().incrementWindowSize(connection.connectionStream(),
                     CONNECTION_WINDOW_BYTES);
-        } catch (Http2Exception failure) {
-            listener.connectionFailed(failure);
+        } catch (Http2Exception e) {
+            listener.connectionFailed(e);
         }
     }
 
@@ -132,7 +132,7 @@ final class ProtocolSelector extends ApplicationProtocolNegotiationHandler {
                 chain.add((X509Certificate) certificate);
             }
             return List.copyOf(chain);
-        } catch (SSLPeerUnverifiedException none) {
+        } catch (SSLPeerUnverifiedException e) {
             return List.of();
         }
     }

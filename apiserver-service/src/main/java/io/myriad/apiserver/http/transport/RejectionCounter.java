@@ -1,6 +1,7 @@
 package io.myriad.apiserver.http.transport;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -41,7 +42,7 @@ public final class RejectionCounter {
 
         /** Returns the metric label value. */
         public String label() {
-            return name().toLowerCase(java.util.Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

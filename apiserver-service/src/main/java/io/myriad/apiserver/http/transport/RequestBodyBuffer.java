@@ -53,7 +53,7 @@ final class RequestBodyBuffer {
         if (announced >= needed && larger > announced) {
             larger = (int) announced;
         }
-        if (!budget.take(caller, larger - bytes.length)) {
+        if (!budget.reserve(caller, larger - bytes.length)) {
             return false;
         }
         bytes = Arrays.copyOf(bytes, larger);
@@ -62,9 +62,9 @@ final class RequestBodyBuffer {
 
     /** Charges the buffer to an authenticated user. Returns false if that exceeds the user's budget. */
     boolean belongsTo(String name) {
-        budget.give(caller, bytes.length);
+        budget.release(caller, bytes.length);
         caller = name;
-        if (budget.take(caller, bytes.length)) {
+        if (budget.reserve(caller, bytes.length)) {
             return true;
         }
         bytes = NO_BYTES;
@@ -86,7 +86,7 @@ final class RequestBodyBuffer {
     }
 
     void drop() {
-        budget.give(caller, bytes.length);
+        budget.release(caller, bytes.length);
         bytes = NO_BYTES;
         length = 0;
     }

@@ -51,7 +51,7 @@ public final class ServerTls {
             throws SSLException {
         return others.isEmpty()
                 ? from(usual.privateKey(), usual.chain(), clientAuthorities)
-                : complete(SslContextBuilder.forServer(new NamedCertificates(usual, others).factory()),
+                : complete(SslContextBuilder.forServer(new SniKeyManager(usual, others).factory()),
                         clientAuthorities);
     }
 
@@ -71,14 +71,14 @@ public final class ServerTls {
     private static SslContext complete(SslContextBuilder builder, List<X509Certificate> clientAuthorities)
             throws SSLException {
         return HttpTls.configure(builder).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-                .clientAuth(ClientAuth.OPTIONAL).trustManager(new TakesAny(clientAuthorities)).build();
+                .clientAuth(ClientAuth.OPTIONAL).trustManager(new AcceptAnyTrustManager(clientAuthorities)).build();
     }
 
     /** Accepts every client certificate; the handshake still proves that the client has its private key. */
-    private static final class TakesAny extends X509ExtendedTrustManager {
+    private static final class AcceptAnyTrustManager extends X509ExtendedTrustManager {
         private final X509Certificate[] authorities;
 
-        TakesAny(List<X509Certificate> authorities) {
+        AcceptAnyTrustManager(List<X509Certificate> authorities) {
             this.authorities = authorities.toArray(X509Certificate[]::new);
         }
 

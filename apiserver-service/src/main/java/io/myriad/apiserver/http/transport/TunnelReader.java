@@ -42,7 +42,7 @@ final class TunnelReader extends SimpleChannelInboundHandler<ByteBuf> {
                     backend.flush();
                 }
                 backend.close();
-            } catch (IOException backendGone) {
+            } catch (IOException e) {
                 // The client still gets what the backend has sent so far, and is disconnected after that.
                 client.eventLoop().execute(input::discard);
             }

@@ -24,29 +24,30 @@ final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> 
     /** Clients send larger inputs in several messages. */
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
-    private final boolean heard;
+    private final boolean forwardsMessages;
 
-    private WebSocketReader(boolean heard) {
-        this.heard = heard;
+    private WebSocketReader(boolean forwardsMessages) {
+        this.forwardsMessages = forwardsMessages;
     }
 
     /**
      * Switches a connection to WebSocket framing after its 101 response has been written. On the event loop.
      *
-     * @param heard whether the client's messages are passed to the next handler rather than discarded
+     * @param forwardsMessages whether the client's messages are passed to the next handler rather than discarded
      */
-    static void install(ChannelHandlerContext reader, boolean heard) {
+    static void install(ChannelHandlerContext reader, boolean forwardsMessages) {
         ChannelPipeline pipeline = reader.pipeline();
         WebSocketDecoderConfig config = WebSocketDecoderConfig.newBuilder().expectMaskedFrames(true)
                 .allowMaskMismatch(false).allowExtensions(false)
-                .maxFramePayloadLength(heard ? MAX_MESSAGE_BYTES : MAX_FRAME_BYTES).closeOnProtocolViolation(true)
+                .maxFramePayloadLength(forwardsMessages ? MAX_MESSAGE_BYTES : MAX_FRAME_BYTES)
+                .closeOnProtocolViolation(true)
                 .withUTF8Validator(false).build();
         pipeline.addBefore(reader.name(), null, new WebSocket13FrameEncoder(false))
                 .addBefore(reader.name(), null, new WebSocket13FrameDecoder(config));
-        if (heard) {
+        if (forwardsMessages) {
             pipeline.addBefore(reader.name(), null, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES));
         }
-        pipeline.addBefore(reader.name(), null, new WebSocketReader(heard));
+        pipeline.addBefore(reader.name(), null, new WebSocketReader(forwardsMessages));
     }
 
     @Override
@@ -65,7 +66,7 @@ final class WebSocketReader extends SimpleChannelInboundHandler<WebSocketFrame> 
                     .addListener(ChannelFutureListener.CLOSE);
             default -> {
                 // Skip empty messages, which SPDY clients send.
-                if (heard && frame.content().isReadable()) {
+                if (forwardsMessages && frame.content().isReadable()) {
                     ctx.fireChannelRead(frame.content().retain());
                 }
             }

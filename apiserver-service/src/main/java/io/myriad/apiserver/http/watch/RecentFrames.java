@@ -27,7 +27,7 @@ final class RecentFrames {
     /** @param bytes null until a second watch needs the frame, since initial events are rarely shared */
     private record Frame(CachedObject object, EventType type, Form form, byte @Nullable [] bytes) {}
 
-    private static final int KEPT = 16;
+    private static final int SIZE = 16;
     private static final int MAX_FRAME_BYTES = 64 << 10;
     private static final FastThreadLocal<RecentFrames> OF_LOOP = new FastThreadLocal<>() {
         @Override
@@ -36,7 +36,7 @@ final class RecentFrames {
         }
     };
 
-    private final @Nullable Frame[] frames = new Frame[KEPT];
+    private final @Nullable Frame[] frames = new Frame[SIZE];
 
     private RecentFrames() {}
 
@@ -47,7 +47,7 @@ final class RecentFrames {
 
     /** Appends the frame of an event, encoding it unless it is cached. */
     void append(CachedObject object, EventType type, Form form, ByteArraySink out, Consumer<ByteArraySink> encoder) {
-        int place = (int) object.resourceVersion() & KEPT - 1;
+        int place = (int) object.resourceVersion() & SIZE - 1;
         Frame recent = frames[place];
         boolean again = false;
         if (recent != null && recent.object == object && recent.type == type && recent.form.isSame(form)) {

@@ -30,7 +30,7 @@ final class UnsentBytes {
         bytes.addAndGet(more);
     }
 
-    boolean areMany() {
+    boolean exceedsLimit() {
         return bytes.get() >= MAX_BYTES;
     }
 }

@@ -21,7 +21,7 @@ import io.myriad.metrics.LogMarkers;
  */
 public final class WatchLoops {
     /** A watch that writes its pending events when it is scheduled. */
-    interface Turn {
+    interface Task {
         /**
          * Writes a bounded amount of pending events. Runs on the event loop.
          *
@@ -33,23 +33,23 @@ public final class WatchLoops {
         ResponseStream stream();
 
         /** Returns the flag that is set while the watch is scheduled but has not run yet. */
-        AtomicBoolean asked();
+        AtomicBoolean scheduled();
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(WatchLoops.class);
+    private static final Logger log = LoggerFactory.getLogger(WatchLoops.class);
 
     private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
 
     /** Schedules a watch unless it is already scheduled. May be called from any thread; does not block. */
-    void ask(Turn turn) {
-        if (turn.asked().compareAndSet(false, true)) {
-            loops.computeIfAbsent(turn.stream().loop(), Loop::new).ask(turn);
+    void schedule(Task turn) {
+        if (turn.scheduled().compareAndSet(false, true)) {
+            loops.computeIfAbsent(turn.stream().loop(), Loop::new).schedule(turn);
         }
     }
 
     private static final class Loop {
         private final EventLoop loop;
-        private final Queue<Turn> asking = new ConcurrentLinkedQueue<>();
+        private final Queue<Task> pending = new ConcurrentLinkedQueue<>();
         private final AtomicBoolean scheduled = new AtomicBoolean();
         private final Map<Object, ResponseStream> toFlush = new HashMap<>();
 
@@ -57,8 +57,8 @@ public final class WatchLoops {
             this.loop = loop;
         }
 
-        void ask(Turn turn) {
-            asking.add(turn);
+        void schedule(Task turn) {
+            pending.add(turn);
             if (scheduled.compareAndSet(false, true)) {
                 loop.execute(this::serve);
             }
@@ -68,19 +68,19 @@ public final class WatchLoops {
             scheduled.set(false);
             // Run only the watches scheduled so far. Rescheduled ones run in the next task, after other work on the
             // loop.
-            for (int left = asking.size(); left > 0; left--) {
-                Turn turn = asking.poll();
+            for (int left = pending.size(); left > 0; left--) {
+                Task turn = pending.poll();
                 if (turn == null) {
                     break;
                 }
-                turn.asked().set(false);
+                turn.scheduled().set(false);
                 try {
                     if (turn.run()) {
                         toFlush.put(turn.stream().connection(), turn.stream());
                     }
-                } catch (RuntimeException | Error failure) {
+                } catch (RuntimeException | Error e) {
                     // Abort only this watch, which its client resumes; the other watches of this loop still run.
-                    LOG.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", failure);
+                    log.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", e);
                     turn.stream().abort();
                 }
             }

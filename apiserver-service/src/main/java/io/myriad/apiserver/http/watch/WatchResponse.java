@@ -25,10 +25,10 @@ import io.myriad.apiserver.storage.WatchCursor.EventType;
  * Serves one watch: reads events from a cursor on the connection's event loop whenever there are any and the stream is
  * writable. Has neither a thread nor a queue of its own; the cursor of a slow client simply falls behind.
  */
-public final class WatchResponse implements WatchLoops.Turn {
-    private static final Logger LOG = LoggerFactory.getLogger(WatchResponse.class);
+public final class WatchResponse implements WatchLoops.Task {
+    private static final Logger log = LoggerFactory.getLogger(WatchResponse.class);
     /** The number of bytes that a watch writes before it yields to other watches. */
-    private static final int TURN_BYTES = 64 << 10;
+    private static final int BATCH_BYTES = 64 << 10;
     private static final int BOOKMARK_SECONDS = 60;
     private static final int BOOKMARK_JITTER_SECONDS = 10;
 
@@ -47,8 +47,8 @@ public final class WatchResponse implements WatchLoops.Turn {
     private final boolean bookmarks;
     private final RandomGenerator random;
     private final Runnable ended;
-    private final boolean slowEvents;
-    private final AtomicBoolean asked = new AtomicBoolean();
+    private final boolean blockingEvents;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
     private boolean started;
     private boolean over;
     private boolean making;
@@ -57,20 +57,20 @@ public final class WatchResponse implements WatchLoops.Turn {
     private boolean ending;
     private final AtomicInteger unsentBytes = new AtomicInteger();
     /** Whether the watch is throttled, so that it is rescheduled when some of its data has been sent. */
-    private volatile boolean heldBack;
+    private volatile boolean throttled;
     private Flow.@Nullable Seats seats;
     private @Nullable Future<?> deadline;
     private @Nullable Future<?> nextBookmark;
 
     /**
-     * @param slowEvents whether filtering and encoding events may block, so that it must not run on the event loop
+     * @param blockingEvents whether filtering and encoding events may block, so that it must not run on the event loop
      * @param seats released when the watch first has to wait
      */
     public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream,
             WatchLoops loops,
-            boolean bookmarks, boolean slowEvents, RandomGenerator random, Flow.@Nullable Seats seats,
+            boolean bookmarks, boolean blockingEvents, RandomGenerator random, Flow.@Nullable Seats seats,
             Runnable ended) {
-        this.slowEvents = slowEvents;
+        this.blockingEvents = blockingEvents;
         this.cursor = cursor;
         this.frames = frames;
         this.stream = stream;
@@ -85,13 +85,13 @@ public final class WatchResponse implements WatchLoops.Turn {
      * Whether the client allows bookmarks, a sign that it resumes ended watches; {@code kubectl get --watch} does
      * neither.
      */
-    public boolean takesBookmarks() {
+    public boolean allowsBookmarks() {
         return bookmarks;
     }
 
     /** Starts serving; the watch ends after {@code timeoutMillis}. */
     public void start(long timeoutMillis) {
-        stream.onWritable(() -> loops.ask(this));
+        stream.onWritable(() -> loops.schedule(this));
         stream.onClosed(this::close);
         stream.loop().execute(() -> {
             if (over) {
@@ -101,7 +101,7 @@ public final class WatchResponse implements WatchLoops.Turn {
             deadline = stream.loop().schedule(this::finish, timeoutMillis, TimeUnit.MILLISECONDS);
             scheduleBookmark();
             stream.flush();
-            loops.ask(this);
+            loops.schedule(this);
         });
     }
 
@@ -112,9 +112,9 @@ public final class WatchResponse implements WatchLoops.Turn {
                     - Math.floorMod(System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
             nextBookmark = stream.loop().schedule(() -> {
                 if (!over) {
-                    if (slowEvents) {
+                    if (blockingEvents) {
                         bookmarkDue = true;
-                        makeFrame();
+                        encodeAsync();
                     } else {
                         writeBookmark();
                         stream.flush();
@@ -131,23 +131,23 @@ public final class WatchResponse implements WatchLoops.Turn {
         if (!started) {
             return false;
         }
-        if (slowEvents) {
-            makeFrame();
+        if (blockingEvents) {
+            encodeAsync();
             return false;
         }
         if (over || !hasRoom()) {
-            giveSeatsBack();
+            releaseSeats();
             return false;
         }
         // Batch pending events into one write, unless the protocol needs one message per event.
-        int most = stream.keepsPieces() || UnsentBytes.ofThisLoop().areMany() ? 1 : TURN_BYTES;
+        int most = stream.preservesMessageBoundaries() || UnsentBytes.ofThisLoop().exceedsLimit() ? 1 : BATCH_BYTES;
         ByteArraySink piece = SCRATCH.get();
         piece.size(0);
         EventType last = null;
         while (piece.size() < most) {
             Event event = cursor.poll();
             if (event == null) {
-                giveSeatsBack();
+                releaseSeats();
                 break;
             }
             frames.accept(event, piece);
@@ -160,20 +160,20 @@ public final class WatchResponse implements WatchLoops.Turn {
         if (last == EventType.ERROR) {
             end();
         } else if (piece.size() >= most) {
-            loops.ask(this);
+            loops.schedule(this);
         }
         return true;
     }
 
     /** Whether the watch may write now. If not, it is rescheduled when it may. */
     private boolean hasRoom() {
-        heldBack = unsentBytes.get() > 0 && UnsentBytes.ofThisLoop().areMany();
+        throttled = unsentBytes.get() > 0 && UnsentBytes.ofThisLoop().exceedsLimit();
         // Check again: if everything was sent just before heldBack was set, nothing would reschedule the watch.
-        return (!heldBack || unsentBytes.get() == 0) && stream.writable();
+        return (!throttled || unsentBytes.get() == 0) && stream.writable();
     }
 
     /** Releases the flow control seats once the watch has to wait for events or for its client. */
-    private void giveSeatsBack() {
+    private void releaseSeats() {
         Flow.Seats held = seats;
         if (held != null) {
             seats = null;
@@ -185,13 +185,13 @@ public final class WatchResponse implements WatchLoops.Turn {
      * Polls and encodes the next event on a thread that may block, then hands the frame to the event loop. That thread
      * owns the cursor in the meantime.
      */
-    private void makeFrame() {
+    private void encodeAsync() {
         if (making || over) {
             askedMeanwhile = true;
             return;
         }
         if (!stream.writable()) {
-            giveSeatsBack();
+            releaseSeats();
             if (ending) {
                 end();
             }
@@ -215,19 +215,19 @@ public final class WatchResponse implements WatchLoops.Turn {
                 }
                 last = event != null && event.type() == EventType.ERROR;
                 made = true;
-            } catch (StatusException failure) {
-                LOG.debug("Closing a watch, failed to convert an object: {}", failure.getMessage());
+            } catch (StatusException e) {
+                log.debug("Closing a watch, failed to convert an object: {}", e.getMessage());
             } finally {
                 if (!made) {
                     frame.size(0);
                 }
                 boolean ends = last;
-                stream.loop().execute(() -> sendMade(frame, ends));
+                stream.loop().execute(() -> sendEncoded(frame, ends));
             }
         });
     }
 
-    private void sendMade(ByteArraySink frame, boolean last) {
+    private void sendEncoded(ByteArraySink frame, boolean last) {
         making = false;
         if (over) {
             cursor.close();
@@ -240,9 +240,9 @@ public final class WatchResponse implements WatchLoops.Turn {
         if (last || ending) {
             end();
         } else if (frame.size() > 0 || askedMeanwhile || bookmarkDue) {
-            loops.ask(this);
+            loops.schedule(this);
         } else {
-            giveSeatsBack();
+            releaseSeats();
         }
     }
 
@@ -254,8 +254,8 @@ public final class WatchResponse implements WatchLoops.Turn {
         stream.write(stream.copy(piece), () -> {
             all.add(-length);
             unsentBytes.addAndGet(-length);
-            if (heldBack) {
-                loops.ask(this);
+            if (throttled) {
+                loops.schedule(this);
             }
         });
     }
@@ -275,8 +275,8 @@ public final class WatchResponse implements WatchLoops.Turn {
         if (over) {
             return;
         }
-        if (slowEvents) {
-            finishSlowly();
+        if (blockingEvents) {
+            finishAsync();
             return;
         }
         while (stream.writable() && run() && !over) {
@@ -291,14 +291,14 @@ public final class WatchResponse implements WatchLoops.Turn {
     }
 
     /** Like {@link #finish} for blocking events: sends the next event or a bookmark, unless one is being encoded. */
-    private void finishSlowly() {
+    private void finishAsync() {
         if (making) {
             end();
             return;
         }
         ending = true;
         bookmarkDue = bookmarks;
-        makeFrame();
+        encodeAsync();
     }
 
     private void end() {
@@ -322,7 +322,7 @@ public final class WatchResponse implements WatchLoops.Turn {
         if (!making) {
             cursor.close();
         }
-        giveSeatsBack();
+        releaseSeats();
         ended.run();
     }
 
@@ -332,7 +332,7 @@ public final class WatchResponse implements WatchLoops.Turn {
     }
 
     @Override
-    public AtomicBoolean asked() {
-        return asked;
+    public AtomicBoolean scheduled() {
+        return scheduled;
     }
 }

@@ -89,7 +89,7 @@ final class PodCertificateValidation {
             return spec.at(STUB).empty()
                     ? SubjectPublicKeyInfo.getInstance(bytes(spec.at(KEY)))
                     : CertificateRequest.parse(bytes(spec.at(STUB))).publicKey();
-        } catch (GeneralSecurityException | RuntimeException malformed) {
+        } catch (GeneralSecurityException | RuntimeException e) {
             return null;
         }
     }
@@ -100,7 +100,7 @@ final class PodCertificateValidation {
                     ? null
                     : new JcaPEMKeyConverter().setAlgorithmMapping(
                             X9ObjectIdentifiers.id_ecPublicKey, "EC").getPublicKey(info);
-        } catch (IOException malformed) {
+        } catch (IOException e) {
             return null;
         }
     }
@@ -109,7 +109,7 @@ final class PodCertificateValidation {
         try {
             CertificateRequest.parse(stub).verify();
             return true;
-        } catch (GeneralSecurityException invalid) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }
@@ -134,7 +134,7 @@ final class PodCertificateValidation {
             verifier.initVerify(key);
             verifier.update(text.getBytes(StandardCharsets.UTF_8));
             return verifier.verify(signature);
-        } catch (GeneralSecurityException malformed) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

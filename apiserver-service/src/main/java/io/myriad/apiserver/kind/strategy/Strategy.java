@@ -15,11 +15,12 @@ import io.myriad.apiserver.kind.validation.NameRule;
  * version of the request. Pure and thread-safe.
  *
  * <p>On create: {@link #applyDefaults}, mutating admission, {@link #dropDisabledFields}, {@link #prepareForCreate},
- * {@link #validateCreate}, validating admission. On update: {@link #applyDefaults}, mutating admission, {@link
- * #dropDisabledFields}, {@link #prepareForUpdate}, {@link #validateUpdate}, validating admission. So a strategy sees what admission has set, for example when it derives a
- * pod's quality of service from its resources. Before that, the generic registry applies what is common to all kinds:
- * default values of the schema tables, metadata (uid, creationTimestamp, generateName, generation as {@link
- * #tracksGeneration} says) and its validation, and the check for unknown fields.
+ * {@link #validateCreate}, validating admission. On update: {@link #applyDefaults}, mutating admission,
+ * {@link #dropDisabledFields}, {@link #prepareForUpdate}, {@link #validateUpdate}, validating admission. So a strategy
+ * sees what admission has set, for example when it derives a pod's quality of service from its resources. Before that,
+ * the generic registry applies what is common to all kinds: default values of the schema tables, metadata (uid,
+ * creationTimestamp, generateName, generation as {@link #tracksGeneration} says) and its validation, and the check for
+ * unknown fields.
  */
 public interface Strategy {
     /** The part of an object that a write updates. */

@@ -47,7 +47,7 @@ public final class Addresses {
         }
         try {
             return InetAddress.getByName(text);
-        } catch (UnknownHostException notAnAddress) {
+        } catch (UnknownHostException e) {
             return null;
         }
     }

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.certificates.CertificateRequest;
 
 /**
- * Validates the format of certificates in objects, but not whether they are trusted. The JDK's parser is not used, as it
- * rejects certificates without a subject.
+ * Validates the format of certificates in objects, but not whether they are trusted. The JDK's parser is not used, as
+ * it rejects certificates without a subject.
  */
 public final class Certificates {
     private static final String CERTIFICATE = PemBlock.CERTIFICATE;
@@ -88,7 +88,7 @@ public final class Certificates {
         try {
             BasicConstraints constraints = BasicConstraints.fromExtensions(certificate.getExtensions());
             return constraints != null && constraints.isCA();
-        } catch (IllegalArgumentException | IllegalStateException malformed) {
+        } catch (IllegalArgumentException | IllegalStateException e) {
             return false;
         }
     }
@@ -121,8 +121,8 @@ public final class Certificates {
             request.verify();
             // Admission and signers use other PEM parsers, which must find the same request that is validated here.
             return request.isSame(CertificateRequest.parse(pem)) ? null : "must have a single certificate request";
-        } catch (GeneralSecurityException invalid) {
-            return invalid.getMessage();
+        } catch (GeneralSecurityException e) {
+            return e.getMessage();
         }
     }
 
@@ -130,7 +130,7 @@ public final class Certificates {
     public static String decoded(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }

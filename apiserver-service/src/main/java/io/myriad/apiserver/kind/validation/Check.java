@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -81,12 +82,12 @@ public final class Check {
     }
 
     /** Applies a rule to every entry of a map, in order. Each path ends with the key in brackets. */
-    public void entries(java.util.function.BiConsumer<String, Check> rule) {
+    public void entries(BiConsumer<String, Check> rule) {
         entries(Integer.MAX_VALUE, rule);
     }
 
     /** Applies a rule to every entry of a map, abbreviating keys longer than {@code shown} in the paths. */
-    public void entries(int shown, java.util.function.BiConsumer<String, Check> rule) {
+    public void entries(int shown, BiConsumer<String, Check> rule) {
         for (String key : value.propertyNames()) {
             rule.accept(key, new Check(errors, this, abbreviated(key, shown), true, value.path(key)));
         }

@@ -51,7 +51,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
     private static byte @Nullable [] decode(String body) {
         try {
             return Base64.getDecoder().decode(body.replace(" ", "").replace("\t", ""));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
     }
@@ -60,7 +60,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
     public @Nullable X509CertificateHolder certificate() {
         try {
             return new X509CertificateHolder(content);
-        } catch (IOException | RuntimeException malformed) {
+        } catch (IOException | RuntimeException e) {
             // BouncyCastle throws unchecked exceptions for some malformed structures.
             return null;
         }

@@ -124,7 +124,7 @@ public final class ResourceValidation {
         try {
             Quantity size = Quantity.parse(pages.substring(HUGE_PAGES.length()));
             return size.signum() > 0 && isWhole(size) && quantity.value() % size.value() == 0;
-        } catch (IllegalArgumentException noSize) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

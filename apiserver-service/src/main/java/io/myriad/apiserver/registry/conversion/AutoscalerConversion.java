@@ -21,7 +21,7 @@ import io.myriad.apiserver.kind.strategy.Defaults;
  * data.
  */
 final class AutoscalerConversion implements Conversion {
-    private static final int CPU_USE_DEFAULT_PERCENT = 80;
+    private static final int DEFAULT_CPU_UTILIZATION = 80;
 
     @Override
     public ObjectNode toServed(ObjectNode stored) {
@@ -32,7 +32,7 @@ final class AutoscalerConversion implements Conversion {
             JsonNode metrics = spec.remove("metrics");
             if (metrics != null) {
                 for (JsonNode metric : metrics) {
-                    JsonNode use = cpuUse(metric, "target");
+                    JsonNode use = cpuUtilization(metric, "target");
                     if (use == null) {
                         others.add(metric);
                     } else if (!spec.has("targetCPUUtilizationPercentage")) {
@@ -49,7 +49,7 @@ final class AutoscalerConversion implements Conversion {
             JsonNode metrics = status.remove("currentMetrics");
             if (metrics != null) {
                 for (JsonNode metric : metrics) {
-                    JsonNode use = cpuUse(metric, "current");
+                    JsonNode use = cpuUtilization(metric, "current");
                     if (use != null) {
                         status.set("currentCPUUtilizationPercentage", use);
                     }
@@ -78,7 +78,7 @@ final class AutoscalerConversion implements Conversion {
     public ObjectNode toStored(ObjectNode served) {
         ObjectNode metadata = Defaults.object(served, "metadata");
         if (served.get("spec") instanceof ObjectNode spec) {
-            ArrayNode metrics = travelled(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
+            ArrayNode metrics = readAnnotation(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
                     ? AutoscalerMetrics.targetsFromOld(others)
                     : JsonNodeFactory.instance.arrayNode();
             JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
@@ -86,10 +86,10 @@ final class AutoscalerConversion implements Conversion {
                 addCpu(metrics, "target").put("type", "Utilization").set("averageUtilization", cpu);
             }
             if (metrics.isEmpty()) {
-                addCpu(metrics, "target").put("type", "Utilization").put("averageUtilization", CPU_USE_DEFAULT_PERCENT);
+                addCpu(metrics, "target").put("type", "Utilization").put("averageUtilization", DEFAULT_CPU_UTILIZATION);
             }
             spec.set("metrics", metrics);
-            if (travelled(metadata, AutoscalerAnnotations.BEHAVIOR) instanceof ObjectNode old) {
+            if (readAnnotation(metadata, AutoscalerAnnotations.BEHAVIOR) instanceof ObjectNode old) {
                 ObjectNode behavior = AutoscalerMetrics.behaviorFromOld(old);
                 if (!behavior.isEmpty()) {
                     spec.set("behavior", behavior);
@@ -98,12 +98,12 @@ final class AutoscalerConversion implements Conversion {
         }
         if (served.get("status") instanceof ObjectNode status) {
             JsonNode cpu = status.remove("currentCPUUtilizationPercentage");
-            if (travelled(metadata, AutoscalerAnnotations.CURRENT_METRICS) instanceof ArrayNode all) {
+            if (readAnnotation(metadata, AutoscalerAnnotations.CURRENT_METRICS) instanceof ArrayNode all) {
                 status.set("currentMetrics", AutoscalerMetrics.valuesFromOld(all));
             } else if (cpu != null) {
                 addCpu(status.putArray("currentMetrics"), "current").set("averageUtilization", cpu);
             }
-            if (travelled(metadata, AutoscalerAnnotations.CONDITIONS) instanceof ArrayNode conditions) {
+            if (readAnnotation(metadata, AutoscalerAnnotations.CONDITIONS) instanceof ArrayNode conditions) {
                 status.set("conditions", conditions);
             }
         }
@@ -112,7 +112,7 @@ final class AutoscalerConversion implements Conversion {
     }
 
     /** Returns the average CPU utilization of a metric, or null for any other metric. */
-    private static @Nullable JsonNode cpuUse(JsonNode metric, String value) {
+    private static @Nullable JsonNode cpuUtilization(JsonNode metric, String value) {
         boolean cpu = metric.path("type").asString("").equals("Resource")
                 && metric.path("resource").path("name").asString("").equals("cpu");
         return cpu ? metric.path("resource").path(value).get("averageUtilization") : null;
@@ -131,14 +131,14 @@ final class AutoscalerConversion implements Conversion {
     }
 
     /** Parses a round-trip annotation. Returns null if it is absent or not valid JSON. */
-    private static @Nullable JsonNode travelled(ObjectNode metadata, String name) {
+    private static @Nullable JsonNode readAnnotation(ObjectNode metadata, String name) {
         JsonNode value = metadata.path("annotations").get(name);
         if (value == null) {
             return null;
         }
         try {
             return JsonMapper.shared().readTree(value.asString(""));
-        } catch (JacksonException notOurs) {
+        } catch (JacksonException e) {
             return null;
         }
     }

@@ -144,15 +144,15 @@ final class AutoscalerMetrics {
         ObjectNode old = JsonNodeFactory.instance.objectNode();
         for (String direction : DIRECTIONS) {
             if (!(behavior.get(direction) instanceof ObjectNode rules)) {
-                old.putNull(capital(direction));
+                old.putNull(capitalize(direction));
                 continue;
             }
-            ObjectNode oldRules = old.putObject(capital(direction));
+            ObjectNode oldRules = old.putObject(capitalize(direction));
             for (String field : List.of("stabilizationWindowSeconds", "selectPolicy", "policies", "tolerance")) {
                 JsonNode value = rules.get(field);
-                oldRules.set(capital(field), value == null
+                oldRules.set(capitalize(field), value == null
                         ? JsonNodeFactory.instance.nullNode()
-                        : field.equals("policies") ? renamed(value, AutoscalerMetrics::capital) : value);
+                        : field.equals("policies") ? renamed(value, AutoscalerMetrics::capitalize) : value);
             }
         }
         return old;
@@ -160,7 +160,7 @@ final class AutoscalerMetrics {
 
     /** The reverse of {@link #behaviorToOld}. Also accepts {@code autoscaling/v2} names, as Go's decoder does. */
     static ObjectNode behaviorFromOld(JsonNode old) {
-        return (ObjectNode) renamed(old, AutoscalerMetrics::small);
+        return (ObjectNode) renamed(old, AutoscalerMetrics::decapitalize);
     }
 
     /** Returns a copy with renamed fields and without null values. */
@@ -182,11 +182,11 @@ final class AutoscalerMetrics {
         return node;
     }
 
-    private static String capital(String name) {
+    private static String capitalize(String name) {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static String small(String name) {
+    private static String decapitalize(String name) {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 

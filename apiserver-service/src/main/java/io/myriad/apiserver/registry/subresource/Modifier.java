@@ -49,9 +49,9 @@ final class Modifier {
                 if (written != null) {
                     return written;
                 }
-            } catch (StatusException refused) {
+            } catch (StatusException e) {
                 if (fresh) {
-                    throw refused;
+                    throw e;
                 }
             }
             current = resource.storage().get(namespace, name, "");

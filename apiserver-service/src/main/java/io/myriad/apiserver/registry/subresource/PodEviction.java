@@ -84,27 +84,27 @@ public final class PodEviction {
                 boolean pinned = isPending(pod) && !versionGiven;
                 delete(pods, options, pinned ? Metadata.of(pod).resourceVersion() : "", request);
                 return new Result.Success(201, null);
-            } catch (StatusException refused) {
-                if (versionGiven || attempt == MAX_ATTEMPTS || !isConflict(refused)) {
-                    throw refused;
+            } catch (StatusException e) {
+                if (versionGiven || attempt == MAX_ATTEMPTS || !isConflict(e)) {
+                    throw e;
                 }
             }
             pod = current(pods, request);
         }
         ObjectNode budget = budget(pod);
-        if (budget != null && unhealthyMayGo(pod, budget)) {
+        if (budget != null && canEvictUnhealthy(pod, budget)) {
             try {
                 // The pod was unhealthy but may recover: require this resource version, overriding the client's, as
                 // upstream.
                 delete(pods, options, Metadata.of(pod).resourceVersion(), request);
-            } catch (StatusException refused) {
+            } catch (StatusException e) {
                 // Report a conflict as 429, which clients that drain nodes retry.
-                throw isConflict(refused) && !versionGiven ? notYet(Metadata.of(budget).name()) : refused;
+                throw isConflict(e) && !versionGiven ? budgetViolation(Metadata.of(budget).name()) : e;
             }
             return new Result.Success(201, null);
         }
         if (budget != null) {
-            take(Metadata.of(budget).name(), request);
+            decrementBudget(Metadata.of(budget).name(), request);
         }
         delete(pods, options, "", request);
         return new Result.Success(201, null);
@@ -156,12 +156,12 @@ public final class PodEviction {
     private static boolean selects(@Nullable JsonNode selector, Map<String, String> labels) {
         try {
             return LabelSelector.of(selector).matches(labels);
-        } catch (IllegalArgumentException | StatusException malformed) {
+        } catch (IllegalArgumentException | StatusException e) {
             return false;
         }
     }
 
-    private static boolean unhealthyMayGo(ObjectNode pod, ObjectNode budget) {
+    private static boolean canEvictUnhealthy(ObjectNode pod, ObjectNode budget) {
         if (Conditions.isTrue(pod, "Ready")) {
             return false;
         }
@@ -172,7 +172,7 @@ public final class PodEviction {
     }
 
     /** Decrements the budget's {@code disruptionsAllowed} and records the pod as disrupted. */
-    private void take(String name, WriteRequest request) {
+    private void decrementBudget(String name, WriteRequest request) {
         Modifier.modify(budgets, request.namespace(), name, Modifier.Preconditions.NONE, request.dryRun(), budget -> {
             ObjectNode status = budget.withObjectProperty("status");
             long allowed = status.path("disruptionsAllowed").longValue(0);
@@ -189,7 +189,7 @@ public final class PodEviction {
 
     private static void requirePermitted(ObjectNode budget, String name, ObjectNode status, long allowed) {
         if (status.path("observedGeneration").longValue(0) < Metadata.of(budget).generation()) {
-            throw notYet(name);
+            throw budgetViolation(name);
         }
         if (allowed < 0) {
             String why = "pdb disruptions allowed is negative";
@@ -223,7 +223,7 @@ public final class PodEviction {
         return " does not allow evicting pods currently" + (told ? " (" + reason + "): " + message : "");
     }
 
-    private static StatusException notYet(String budget) {
+    private static StatusException budgetViolation(String budget) {
         return tooMany("The disruption budget " + budget + " is still being processed by the server.", RETRY_SECONDS);
     }
 

@@ -37,12 +37,12 @@ class PluginChoiceTest {
 
     private static final AdmittedObjects NO_OBJECTS = new AdmittedObjects() {
         @Override
-        public List<Version> otherVersions(GroupVersionResource resource) {
+        public List<Version> equivalentVersions(GroupVersionResource resource) {
             return List.of();
         }
 
         @Override
-        public @Nullable Place place(GroupVersionKind kind) {
+        public @Nullable RestMapping restMapping(GroupVersionKind kind) {
             return null;
         }
 
@@ -57,12 +57,12 @@ class PluginChoiceTest {
         }
 
         @Override
-        public ObjectNode completed(ObjectNode patched, Version version) {
+        public ObjectNode decodeAndDefault(ObjectNode patched, Version version) {
             return patched;
         }
 
         @Override
-        public ObjectNode completedStrictly(ObjectNode patched, Version version) {
+        public ObjectNode decodeAndDefaultStrictly(ObjectNode patched, Version version) {
             return patched;
         }
     };
@@ -88,7 +88,7 @@ class PluginChoiceTest {
     @Test
     void thoseOfTheRealServerRunByDefault() {
         assertThat(running("", "")).containsSubsequence(
-                DEFAULT.stream().filter(name -> !PluginChoice.ELSEWHERE.contains(name)).toList())
+                DEFAULT.stream().filter(name -> !PluginChoice.UNSUPPORTED.contains(name)).toList())
                 .contains("NodeRestriction").doesNotContain("AlwaysPullImages", "DenyServiceExternalIPs");
     }
 

@@ -25,9 +25,9 @@ class ResourceQuotaTest {
 
     /** A server's plugin; several share the stored quotas. */
     private ResourceQuota plugin(LimitedResources limited) {
-        QuotaCounter counter = new QuotaCounter(quotas.storage(), Objects::read, Objects::bytes);
-        IndexedInformer<QuotaCounter.Counted> followed = new IndexedInformer<>("resourcequotas", quotas.storage(),
-                (namespace, name) -> namespace, counter::seen);
+        QuotaAccessor counter = new QuotaAccessor(quotas.storage(), Objects::read, Objects::bytes);
+        IndexedInformer<QuotaAccessor.Quota> followed = new IndexedInformer<>("resourcequotas", quotas.storage(),
+                (namespace, name) -> namespace, counter::observe);
         started.add(followed);
         return new ResourceQuota(followed, counter, limited);
     }

@@ -73,13 +73,13 @@ class WebhooksTest {
     /** Config maps have a second version, which calls their data otherwise. */
     private static final AdmittedObjects OBJECTS = new AdmittedObjects() {
         @Override
-        public List<Version> otherVersions(GroupVersionResource resource) {
+        public List<Version> equivalentVersions(GroupVersionResource resource) {
             return List.of(new Version(new GroupVersionResource("", "v2", "configmaps"),
                     new GroupVersionKind("", "v2", "ConfigMap")));
         }
 
         @Override
-        public @Nullable Place place(GroupVersionKind kind) {
+        public @Nullable RestMapping restMapping(GroupVersionKind kind) {
             return null;
         }
 
@@ -100,12 +100,12 @@ class WebhooksTest {
         }
 
         @Override
-        public ObjectNode completed(ObjectNode patched, Version version) {
+        public ObjectNode decodeAndDefault(ObjectNode patched, Version version) {
             return patched;
         }
 
         @Override
-        public ObjectNode completedStrictly(ObjectNode patched, Version version) {
+        public ObjectNode decodeAndDefaultStrictly(ObjectNode patched, Version version) {
             return patched;
         }
     };

@@ -17,10 +17,10 @@ class RequestDeadlinesTest {
     @Test
     void whatTakesTooLongIsInterruptedAndLeavesNoTrace() {
         try (RequestDeadlines deadlines = new RequestDeadlines(Duration.ofMillis(50));
-                RequestDeadlines.Running running = deadlines.begin("")) {
+                RequestDeadlines.Deadline running = deadlines.begin("")) {
             assertThatThrownBy(() -> new CountDownLatch(1).await(20, TimeUnit.SECONDS))
                     .isInstanceOf(InterruptedException.class);
-            assertThat(running.isLate()).isTrue();
+            assertThat(running.isExpired()).isTrue();
             Thread.currentThread().interrupt();
         }
         assertThat(Thread.interrupted()).isFalse();
@@ -29,10 +29,10 @@ class RequestDeadlinesTest {
     @Test
     void clientsMayHaveLessPatience() {
         try (RequestDeadlines deadlines = new RequestDeadlines(Duration.ofMinutes(1))) {
-            try (RequestDeadlines.Running running = deadlines.begin("10ms")) {
+            try (RequestDeadlines.Deadline running = deadlines.begin("10ms")) {
                 assertThatThrownBy(() -> new CountDownLatch(1).await(20, TimeUnit.SECONDS))
                         .isInstanceOf(InterruptedException.class);
-                assertThat(running.isLate()).isTrue();
+                assertThat(running.isExpired()).isTrue();
             }
             assertThatThrownBy(() -> deadlines.begin("5")).isInstanceOf(StatusException.class)
                     .hasMessage("invalid timeout specified in the request URL - time: missing unit in duration \"5\"");

@@ -14,21 +14,21 @@ class LargeRequestsTest {
     @Test
     void largeBodiesWaitForEachOther() throws Exception {
         LargeRequests memory = new LargeRequests(16 << 20, Duration.ofMinutes(1));
-        int first = memory.take(LARGE);
-        assertThat(memory.take(1_000)).as("a small one needs no room").isZero();
-        CompletableFuture<Integer> second = CompletableFuture.supplyAsync(() -> memory.take(LARGE));
+        int first = memory.reserve(LARGE);
+        assertThat(memory.reserve(1_000)).as("a small one needs no room").isZero();
+        CompletableFuture<Integer> second = CompletableFuture.supplyAsync(() -> memory.reserve(LARGE));
         assertThat(second).isNotDone();
-        memory.give(first);
+        memory.release(first);
         assertThat(second.get(1, TimeUnit.MINUTES)).isEqualTo(first);
     }
 
     @Test
     void whoWaitsTooLongIsRefusedAndNobodyIsTooLarge() {
         LargeRequests memory = new LargeRequests(1 << 20, Duration.ofMillis(1));
-        int all = memory.take(LARGE);
+        int all = memory.reserve(LARGE);
         assertThat(all).isEqualTo(1 << 10);
-        assertThat(memory.take(LARGE)).isEqualTo(-1);
-        memory.give(all);
-        assertThat(memory.take(LARGE)).isEqualTo(all);
+        assertThat(memory.reserve(LARGE)).isEqualTo(-1);
+        memory.release(all);
+        assertThat(memory.reserve(LARGE)).isEqualTo(all);
     }
 }

@@ -124,12 +124,12 @@ class RequestLimitsTest {
 
     @Test
     void anOverloadedServerRefusesAllButAdministratorsAndLeaderElections() throws Exception {
-        overload.measured(new Load(0, OverloadGuard.REFUSING.queueMillis() + 1, 0, 0));
+        overload.measured(new Load(0, OverloadGuard.REJECT_THRESHOLD.queueMillis() + 1, 0, 0));
         assertThat(send("someone", "", "GET", ONE).get()).startsWith("429 [").doesNotContain("[]");
         assertThat(send("admin", "system:masters", "GET", ONE).get()).startsWith("200");
         assertThat(send("system:kube-scheduler", "", "PUT",
                 "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler").get()).startsWith("200");
-        overload.measured(OverloadGuard.REFUSING);
+        overload.measured(OverloadGuard.REJECT_THRESHOLD);
         assertThat(send("someone", "", "GET", ONE).get()).startsWith("200");
     }
 

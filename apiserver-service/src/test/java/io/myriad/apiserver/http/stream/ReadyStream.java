@@ -27,7 +27,7 @@ public class ReadyStream implements ResponseStream {
     }
 
     @Override
-    public boolean keepsPieces() {
+    public boolean preservesMessageBoundaries() {
         return false;
     }
 

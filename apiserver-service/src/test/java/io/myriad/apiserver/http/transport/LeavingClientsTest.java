@@ -92,10 +92,10 @@ class LeavingClientsTest {
         CompletableFuture<HttpResponse<Void>> slow = client.sendAsync(request("/slow"),
                 HttpResponse.BodyHandlers.discarding());
         begun.await();
-        assertThat(listener.settledCount()).isEqualTo(1);
-        assertThat(listener.sendAway(10)).hasSize(1);
-        assertThat(listener.sendAway(10)).as("told once").isEmpty();
-        Await.until("requests take another connection", () -> get("/") == 200 && listener.settledCount() == 1);
+        assertThat(listener.sheddableCount()).isEqualTo(1);
+        assertThat(listener.sendGoAway(10)).hasSize(1);
+        assertThat(listener.sendGoAway(10)).as("told once").isEmpty();
+        Await.until("requests take another connection", () -> get("/") == 200 && listener.sheddableCount() == 1);
         assertThat(slow).isNotDone();
         released.countDown();
         assertThat(slow.get().statusCode()).isEqualTo(200);
@@ -117,8 +117,8 @@ class LeavingClientsTest {
         try (RawConnection idle = new RawConnection(URI.create("https://127.0.0.1:" + listener.port()), clientTls,
                 "h2")) {
             idle.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, ""));
-            Await.until("the connection is open", () -> listener.settledCount() == 1);
-            listener.sendAway(1);
+            Await.until("the connection is open", () -> listener.sheddableCount() == 1);
+            listener.sendGoAway(1);
             awaitFrame(idle, GO_AWAY);
             idle.send(frame(HEADERS, WHOLE, 1, GET_ROOT));
             awaitFrame(idle, HEADERS);

@@ -23,7 +23,7 @@ class WebSocketReaderFuzzTest extends FuzzTarget {
             Throwable failure = catchThrowable(() -> channel.writeInbound(Unpooled.wrappedBuffer(input.clone())));
             // The end of the connection may fail as well, in the middle of a message.
             Throwable last = catchThrowable(channel::finishAndReleaseAll);
-            assertThat(Stream.of(failure, last)).allMatch(one -> one == null || HttpListener.isClientsFault(one));
+            assertThat(Stream.of(failure, last)).allMatch(one -> one == null || HttpListener.isClientError(one));
         }
     }
 

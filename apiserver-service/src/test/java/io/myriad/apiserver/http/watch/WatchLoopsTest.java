@@ -17,7 +17,8 @@ class WatchLoopsTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<String> calls = new ArrayList<>();
 
-    private record Watch(BooleanSupplier turn, ResponseStream stream, AtomicBoolean asked) implements WatchLoops.Turn {
+    private record Watch(BooleanSupplier turn, ResponseStream stream,
+            AtomicBoolean scheduled) implements WatchLoops.Task {
         @Override
         public boolean run() {
             return turn.getAsBoolean();
@@ -47,11 +48,11 @@ class WatchLoopsTest {
     @Test
     void anErrorAbortsOneWatchAndTheOthersOfItsLoopAreServed() {
         WatchLoops loops = new WatchLoops();
-        loops.ask(watch("before", () -> true));
-        loops.ask(watch("broken", () -> {
+        loops.schedule(watch("before", () -> true));
+        loops.schedule(watch("broken", () -> {
             throw new StackOverflowError("a defect");
         }));
-        loops.ask(watch("after", () -> true));
+        loops.schedule(watch("after", () -> true));
 
         channel.runPendingTasks();
 

@@ -41,7 +41,7 @@ class WatchResponseTest {
         Stream stream = new Stream();
         CountDownLatch held = new CountDownLatch(1);
         loop.execute(() -> await(held));
-        loops.ask(new OtherTurn(stream));
+        loops.schedule(new OtherTurn(stream));
         loop.execute(() -> sent.add("head"));
         new WatchResponse(new Events(1), (event, out) -> out.write('x'), stream, loops, false, false, new Random(1),
                 null,
@@ -103,7 +103,7 @@ class WatchResponseTest {
         }
     }
 
-    private record OtherTurn(ResponseStream stream, AtomicBoolean asked) implements WatchLoops.Turn {
+    private record OtherTurn(ResponseStream stream, AtomicBoolean scheduled) implements WatchLoops.Task {
         OtherTurn(ResponseStream stream) {
             this(stream, new AtomicBoolean());
         }

@@ -50,7 +50,7 @@ final class PodAnnotationValidation {
         try {
             Integer.parseInt(text);
             return text.matches("-.*|0|[1-9].*");
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException e) {
             return false;
         }
     }

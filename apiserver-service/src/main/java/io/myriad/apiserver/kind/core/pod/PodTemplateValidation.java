@@ -118,7 +118,7 @@ public final class PodTemplateValidation {
     private static boolean isAbove(int limit, String percent) {
         try {
             return Integer.parseInt(percent.substring(0, percent.length() - 1)) > limit;
-        } catch (NumberFormatException tooLarge) {
+        } catch (NumberFormatException e) {
             return true;
         }
     }

@@ -12,17 +12,17 @@ import io.micrometer.core.instrument.binder.MeterBinder;
  * Counts webhook server certificates that lack subject alternative names or are signed with SHA-1, as kube-apiserver
  * does.
  */
-public final class OldCertificates implements Consumer<X509Certificate[]>, MeterBinder {
+public final class X509Metrics implements Consumer<X509Certificate[]>, MeterBinder {
     private static final String ALTERNATIVE_NAMES = "2.5.29.17";
 
-    private final LongAdder unnamed = new LongAdder();
-    private final LongAdder weak = new LongAdder();
+    private final LongAdder missingSan = new LongAdder();
+    private final LongAdder sha1 = new LongAdder();
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        FunctionCounter.builder("apiserver_webhooks_x509_missing_san_total", unnamed, LongAdder::sum)
+        FunctionCounter.builder("apiserver_webhooks_x509_missing_san_total", missingSan, LongAdder::sum)
                 .register(registry);
-        FunctionCounter.builder("apiserver_webhooks_x509_insecure_sha1_total", weak, LongAdder::sum)
+        FunctionCounter.builder("apiserver_webhooks_x509_insecure_sha1_total", sha1, LongAdder::sum)
                 .register(registry);
     }
 
@@ -30,13 +30,13 @@ public final class OldCertificates implements Consumer<X509Certificate[]>, Meter
     @Override
     public void accept(X509Certificate[] chain) {
         if (chain[0].getExtensionValue(ALTERNATIVE_NAMES) == null) {
-            unnamed.increment();
+            missingSan.increment();
         }
         for (X509Certificate certificate : chain) {
             // The signature of a self-signed root is never verified.
             if (certificate.getSigAlgName().startsWith("SHA1")
                     && !certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())) {
-                weak.increment();
+                sha1.increment();
                 return;
             }
         }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The watches being served, so that they can be counted and closed on shutdown. */
-public final class WatchRegister {
+public final class WatchRegistry {
     private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
 
     /** Creates a watch that is registered, and counted in {@code running}, until it ends. */

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class StandingDelayTest {
+class QueueDelayProbeTest {
     private static final long MILLI = 1_000_000;
 
     private final AtomicLong now = new AtomicLong();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final StandingDelay delay = new StandingDelay(tasks::add, now::get);
+    private final QueueDelayProbe delay = new QueueDelayProbe(tasks::add, now::get);
 
     private void run(int count) {
         for (int i = 0; i < count; i++) {

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which certificate a client is shown that asks for a name, in each version of TLS. */
 @Timeout(60)
-class NamedCertificatesTest {
+class SniKeyManagerTest {
     private final CertificateAuthority authority = CertificateAuthority.create("ca", InstantSource.system());
 
     private CredentialChain certificate(String subject, String... names) {

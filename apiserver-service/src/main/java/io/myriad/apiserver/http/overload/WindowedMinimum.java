@@ -3,12 +3,12 @@ package io.myriad.apiserver.http.overload;
 import java.util.Arrays;
 
 /** The minimum over a sliding window of measurements, which ignores short spikes. Thread-safe. */
-final class RecentLeast {
+final class WindowedMinimum {
     private final long[] values;
     private int next;
 
     /** @param number the window size; measurements not taken yet count as 0 */
-    RecentLeast(int number) {
+    WindowedMinimum(int number) {
         this.values = new long[number];
     }
 

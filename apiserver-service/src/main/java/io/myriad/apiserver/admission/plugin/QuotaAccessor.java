@@ -16,14 +16,14 @@ import io.myriad.apiserver.storage.ObjectStorage;
  * Updates the usage in the status of ResourceQuotas with optimistic concurrency, and remembers its own updates until
  * the watch has delivered them. Thread-safe.
  */
-final class QuotaCounter {
+final class QuotaAccessor {
     /**
      * A version of a ResourceQuota.
      *
      * @param stored the stored version, which is the precondition of an update
      * @param object the decoded object; must not be modified
      */
-    record Counted(CachedObject stored, ObjectNode object) {
+    record Quota(CachedObject stored, ObjectNode object) {
         String name() {
             return stored.name();
         }
@@ -34,7 +34,7 @@ final class QuotaCounter {
      *
      * @param base the resource version that preceded this server's updates not yet delivered by the watch
      */
-    private record Update(Counted result, long base) {}
+    private record Update(Quota result, long base) {}
 
     private record Key(String namespace, String name) {}
 
@@ -48,7 +48,7 @@ final class QuotaCounter {
      * @param decoder decodes a quota
      * @param encoder encodes a quota for storage, without a resource version
      */
-    QuotaCounter(ObjectStorage storage, Function<CachedObject, ObjectNode> decoder,
+    QuotaAccessor(ObjectStorage storage, Function<CachedObject, ObjectNode> decoder,
             Function<ObjectNode, byte[]> encoder) {
         this.storage = storage;
         this.decoder = decoder;
@@ -56,25 +56,25 @@ final class QuotaCounter {
     }
 
     /** Decodes a quota delivered by the watch, and discards the cached update that it supersedes. */
-    Counted seen(CachedObject stored) {
+    Quota observe(CachedObject stored) {
         long version = stored.resourceVersion();
         // The base or an older version can only come from a relist, such as after a restore that lost the update.
         written.computeIfPresent(key(stored),
                 (key, own) -> version > own.base && version < own.result.stored.resourceVersion() ? own : null);
-        return new Counted(stored, decoder.apply(stored));
+        return new Quota(stored, decoder.apply(stored));
     }
 
     /** Returns the newer of the informer's version of a quota and this server's last update of it. */
-    Counted newest(Counted quota) {
+    Quota latest(Quota quota) {
         Update own = written.get(key(quota.stored));
         return own != null && own.result.stored.resourceVersion() > quota.stored.resourceVersion() ? own.result : quota;
     }
 
     /** Reads the quota with a consistent read. Returns null if it was deleted. */
     @Nullable
-    Counted reread(Counted quota) {
+    Quota reread(Quota quota) {
         CachedObject now = storage.get(quota.stored.namespace(), quota.stored.name(), "");
-        return now == null ? null : new Counted(now, decoder.apply(now));
+        return now == null ? null : new Quota(now, decoder.apply(now));
     }
 
     /**
@@ -82,7 +82,7 @@ final class QuotaCounter {
      *
      * @return false on a conflict, in which case nothing was written
      */
-    boolean add(Counted quota, Map<String, Quantity> usage) {
+    boolean add(Quota quota, Map<String, Quantity> usage) {
         ObjectNode object = quota.object.deepCopy();
         ObjectNode used = object.withObjectProperty("status").withObjectProperty("used");
         usage.forEach((name, amount) -> {
@@ -94,7 +94,7 @@ final class QuotaCounter {
         if (now == null) {
             return false;
         }
-        written.merge(key(now), new Update(new Counted(now, decoder.apply(now)), quota.stored.resourceVersion()),
+        written.merge(key(now), new Update(new Quota(now, decoder.apply(now)), quota.stored.resourceVersion()),
                 (first, last) -> new Update(last.result, first.base));
         return true;
     }

@@ -6,8 +6,8 @@ import io.myriad.api.codec.YamlText;
 import io.myriad.apiserver.http.call.HttpCall;
 
 /** Responses with a buffered body: applies pretty-printing, YAML and compression as negotiated. */
-public final class WholeBody {
-    private WholeBody() {}
+public final class BufferedBody {
+    private BufferedBody() {}
 
     /**
      * Responds with a body given as compact JSON or protobuf. It is indented or converted to YAML as {@code format}

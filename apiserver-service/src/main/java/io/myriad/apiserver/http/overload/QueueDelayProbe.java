@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
  * Measures the queueing delay of an executor by periodically submitting a probe task. It reports the minimum of the
  * recent samples: a pause delays only some probes, whereas overload delays all of them. Thread-safe.
  */
-public final class StandingDelay {
+public final class QueueDelayProbe {
     private static final int SAMPLES = 5;
 
     private final Executor executor;
     private final LongSupplier nanoTime;
-    private final RecentLeast nanos = new RecentLeast(SAMPLES);
+    private final WindowedMinimum nanos = new WindowedMinimum(SAMPLES);
 
-    public StandingDelay(Executor executor, LongSupplier nanoTime) {
+    public QueueDelayProbe(Executor executor, LongSupplier nanoTime) {
         this.executor = executor;
         this.nanoTime = nanoTime;
     }

@@ -19,9 +19,9 @@ import io.myriad.apiserver.http.stream.ChunkedBody;
  *
  * @param <T> the type of a block
  */
-public final class BlocksAhead<T> {
+public final class ParallelEncoder<T> {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
-    private static final int MOST = 2 * PROCESSORS;
+    private static final int MAX_PENDING = 2 * PROCESSORS;
     private static final int IDLE_SECONDS = 10;
     private static final ThreadPoolExecutor THREADS = new ThreadPoolExecutor(PROCESSORS, PROCESSORS, IDLE_SECONDS,
             TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
@@ -32,16 +32,16 @@ public final class BlocksAhead<T> {
     }
 
     private final Queue<CompletableFuture<T>> blocks = new ArrayDeque<>();
-    private final int most;
+    private final int maxPending;
 
     /** Creates an encoder that runs two blocks ahead per processor. */
-    BlocksAhead() {
-        this(MOST);
+    ParallelEncoder() {
+        this(MAX_PENDING);
     }
 
-    /** @param most the maximum number of blocks that have been added but not taken */
-    BlocksAhead(int most) {
-        this.most = most;
+    /** @param maxPending the maximum number of blocks that have been added but not taken */
+    ParallelEncoder(int maxPending) {
+        this.maxPending = maxPending;
     }
 
     /** Returns the number of blocks, across all responses, that are waiting for a thread. */
@@ -53,7 +53,7 @@ public final class BlocksAhead<T> {
 
     /** Whether the next block has to be taken before another one is added. */
     boolean isFull() {
-        return blocks.size() >= most;
+        return blocks.size() >= maxPending;
     }
 
     /** Submits a block. It is encoded on the calling thread if it is the last one and no other is pending. */
@@ -67,14 +67,14 @@ public final class BlocksAhead<T> {
             T block = blocks.element().get();
             blocks.remove();
             return block;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ChunkedBody.ClientGoneException("interrupted");
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof RuntimeException cause) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new IllegalStateException(failed.getCause());
+            throw new IllegalStateException(e.getCause());
         }
     }
 

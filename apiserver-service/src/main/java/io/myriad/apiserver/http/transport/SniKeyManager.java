@@ -35,7 +35,7 @@ import io.myriad.certificates.CredentialChain;
  * falling back to the default certificate. The local address is passed as the engine's peer host, which a server does
  * not otherwise use. Immutable.
  */
-final class NamedCertificates extends X509ExtendedKeyManager {
+final class SniKeyManager extends X509ExtendedKeyManager {
     private static final int DNS_NAME = 2;
 
     /** All certificates, the default one first. An alias is an index into this list. */
@@ -45,7 +45,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
     private final Map<String, CredentialChain> covering = new HashMap<>();
 
     /** @param others the SNI certificates; the first match wins, and configured names take precedence */
-    NamedCertificates(CredentialChain usual, List<ServerTls.Named> others) {
+    SniKeyManager(CredentialChain usual, List<ServerTls.Named> others) {
         all.add(usual);
         others.forEach(other -> all.add(other.credential()));
         for (ServerTls.Named other : others) {
@@ -68,7 +68,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
         try {
             return Stream.of(CertificateSubject.of(certificate).commonName()).filter(name -> !name.isEmpty())
                     .filter(name -> !NetUtil.isValidIpV4Address(name) && !NetUtil.isValidIpV6Address(name)).toList();
-        } catch (IllegalArgumentException unnamed) {
+        } catch (IllegalArgumentException e) {
             return List.of();
         }
     }
@@ -80,7 +80,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
                     ? List.of()
                     : names.stream().filter(name -> name.getFirst().equals(DNS_NAME))
                             .map(name -> String.valueOf(name.get(1))).toList();
-        } catch (CertificateParsingException unnamed) {
+        } catch (CertificateParsingException e) {
             return List.of();
         }
     }
@@ -96,7 +96,7 @@ final class NamedCertificates extends X509ExtendedKeyManager {
 
             @Override
             protected KeyManager[] engineGetKeyManagers() {
-                return new KeyManager[]{NamedCertificates.this};
+                return new KeyManager[]{SniKeyManager.this};
             }
         });
     }

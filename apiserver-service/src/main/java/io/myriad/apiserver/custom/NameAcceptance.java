@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Decides which of the requested names a CustomResourceDefinition gets: those that no other definition of its group
  * uses. Pure; the rules are those of upstream's naming controller.
  */
-final class Naming {
+final class NameAcceptance {
     /**
      * A desired condition.
      *
@@ -37,7 +37,7 @@ final class Naming {
     private @Nullable String reason;
     private String message = "";
 
-    private Naming(Definition definition, Collection<Definition> others) {
+    private NameAcceptance(Definition definition, Collection<Definition> others) {
         for (Definition other : others) {
             if (other.group().equals(definition.group()) && !other.name().equals(definition.name())) {
                 JsonNode names = other.acceptedNames();
@@ -54,7 +54,7 @@ final class Naming {
 
     /** @param others all existing CRDs, which may include this one */
     static Decision decide(Definition definition, Collection<Definition> others) {
-        return new Naming(definition, others).decide(definition);
+        return new NameAcceptance(definition, others).decide(definition);
     }
 
     private Decision decide(Definition definition) {
