@@ -41,21 +41,21 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
     }
 
     /** The behavior of a pod without annotations. */
-    static final Behavior ORDINARY = new Behavior("", -1, -1, 0, -1, Fault.NONE, List.of(), List.of());
+    static final Behavior DEFAULT = new Behavior("", -1, -1, 0, -1, Fault.NONE, List.of(), List.of());
 
     /** Default run time of containers that must exit but specify no duration. */
-    private static final long MOMENT_MILLIS = 1_000;
+    private static final long DEFAULT_RUN_MILLIS = 1_000;
 
     /**
      * Returns a copy in which the named container, or all containers if the name is empty, exits with the given delay
      * and code (-1: unspecified).
      */
-    Behavior ending(String ended, int afterSeconds, int withExitCode) {
+    Behavior withExit(String ended, int afterSeconds, int withExitCode) {
         return new Behavior(ended, afterSeconds, withExitCode, startSeconds, flapSeconds, fault, probes, problems);
     }
 
     /** Returns the behavior of a pod in which the named container has an invalid image name. */
-    Behavior refusing(String refused) {
+    Behavior withInvalidImage(String refused) {
         return new Behavior(refused, -1, -1, 0, -1, Fault.IMAGE_NAME, probes, problems);
     }
 
@@ -65,7 +65,7 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
     }
 
     /** Whether this behavior applies to the container. The other containers run normally. */
-    boolean concerns(Container one) {
+    boolean appliesTo(Container one) {
         return container.isEmpty() || container.equals(one.name());
     }
 
@@ -75,9 +75,9 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
             return runSeconds * 1_000L;
         }
         return switch (fault) {
-            case OUT_OF_MEMORY, EVICTION -> MOMENT_MILLIS;
+            case OUT_OF_MEMORY, EVICTION -> DEFAULT_RUN_MILLIS;
             case STARTUP, LIVENESS -> -1;
-            default -> policy == RestartPolicy.ALWAYS && exitCode < 0 ? -1 : MOMENT_MILLIS;
+            default -> policy == RestartPolicy.ALWAYS && exitCode < 0 ? -1 : DEFAULT_RUN_MILLIS;
         };
     }
 

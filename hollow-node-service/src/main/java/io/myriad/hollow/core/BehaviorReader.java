@@ -40,7 +40,7 @@ final class BehaviorReader {
                 return new BehaviorReader(annotations, spec.path("containers")).read();
             }
         }
-        return Behavior.ORDINARY;
+        return Behavior.DEFAULT;
     }
 
     /** Validates annotations without a pod spec. Returns the errors by annotation name without the prefix. */

@@ -14,18 +14,18 @@ public final class CommandEnds {
      *
      * @param problem the reason why the container cannot start, or empty
      */
-    record End(String container, long seconds, int exitCode, String problem) {}
+    record Outcome(String container, long seconds, int exitCode, String problem) {}
 
-    private final List<End> ends;
+    private final List<Outcome> ends;
     /** Memoizes the last call of {@link #complete}, so that the pods of one controller keep sharing a spec. */
-    private @Nullable PodSpec asked;
-    private @Nullable PodSpec completed;
+    private @Nullable PodSpec lastSpec;
+    private @Nullable PodSpec lastResult;
 
-    CommandEnds(List<End> ends) {
+    CommandEnds(List<Outcome> ends) {
         this.ends = List.copyOf(ends);
     }
 
-    List<End> all() {
+    List<Outcome> all() {
         return ends;
     }
 
@@ -33,17 +33,17 @@ public final class CommandEnds {
     static PodSpec undecided(PodSpec spec) {
         return spec.restartPolicy() == RestartPolicy.ALWAYS
                 ? spec
-                : spec.with(spec.behavior().ending(spec.behavior().container(), Integer.MAX_VALUE, -1));
+                : spec.with(spec.behavior().withExit(spec.behavior().container(), Integer.MAX_VALUE, -1));
     }
 
     /** Returns the spec with the outcomes of the commands merged into its behavior. */
     @SuppressWarnings("ReferenceEquality") // equal specs are shared, and comparing them is costly
     PodSpec complete(PodSpec spec) {
-        PodSpec result = completed;
-        if (result == null || spec != asked) {
+        PodSpec result = lastResult;
+        if (result == null || spec != lastSpec) {
             result = spec.with(spec.restartPolicy() == RestartPolicy.ALWAYS ? first(spec) : together(spec.behavior()));
-            asked = spec;
-            completed = result;
+            lastSpec = spec;
+            lastResult = result;
         }
         return result;
     }
@@ -52,13 +52,13 @@ public final class CommandEnds {
     private Behavior together(Behavior behavior) {
         long seconds = 0;
         int exitCode = 0;
-        for (End end : ends) {
+        for (Outcome end : ends) {
             seconds = Math.max(seconds, end.seconds());
             exitCode = exitCode == 0 ? end.exitCode() : exitCode;
         }
         return seconds == 0 && exitCode == 0
                 ? behavior
-                : behavior.ending(behavior.container(), seconds == 0 ? -1 : (int) Math.min(seconds, Integer.MAX_VALUE),
+                : behavior.withExit(behavior.container(), seconds == 0 ? -1 : (int) Math.min(seconds, Integer.MAX_VALUE),
                         exitCode == 0 ? -1 : exitCode);
     }
 
@@ -68,10 +68,10 @@ public final class CommandEnds {
      */
     private Behavior first(PodSpec spec) {
         Behavior behavior = spec.behavior();
-        for (End end : ends) {
+        for (Outcome end : ends) {
             if (end.seconds() <= Integer.MAX_VALUE
                     && (behavior.container().isEmpty() || behavior.container().equals(end.container()))) {
-                return behavior.ending(spec.containers().size() == 1 ? "" : end.container(),
+                return behavior.withExit(spec.containers().size() == 1 ? "" : end.container(),
                         end.seconds() == 0 ? -1 : (int) end.seconds(), end.exitCode());
             }
         }

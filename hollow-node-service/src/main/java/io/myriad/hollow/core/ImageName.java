@@ -39,7 +39,7 @@ final class ImageName {
      * Returns the equivalent forms of an image name: unchanged, without the digest, and without the tag or with the
      * default tag; each also without the default registry.
      */
-    static Stream<String> spellings(String image) {
+    static Stream<String> equivalentNames(String image) {
         if (image.length() > LENGTH_MAX) {
             return Stream.empty(); // the pod fails with InvalidImageName
         }

@@ -49,17 +49,17 @@ final class Kubelet {
     private boolean leaseKnown;
     private Instant renewed = Instant.EPOCH;
     /** Time of the last attempt to write the lease. */
-    private Instant tried = Instant.EPOCH;
+    private Instant lastLeaseAttempt = Instant.EPOCH;
     /** The last resource version at which the Node's status differed from the kubelet's. */
     private long differedAt;
     /** The resource version of the last status written. */
     private long reportedAt;
     /** Whether the node is presumed to be marked NotReady, even if no watch has reported that. */
-    private boolean lost;
+    private boolean presumedNotReady;
     /** Whether a status update is in flight. */
     private boolean reporting;
     /** Whether the in-flight status update corrects a difference. */
-    private boolean correcting;
+    private boolean correctingStatus;
     private TimingWheel.@Nullable Timer nextReport;
     private TimingWheel.@Nullable Timer nextRenewal;
     private boolean watchesPods;
@@ -142,7 +142,7 @@ final class Kubelet {
         if (registered.created()) {
             context.api().nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
             reportLater();
-        } else if (registered.reported() && !isWrong() && hostAddresses.equals(Addresses.ofNode(index, own))) {
+        } else if (registered.reported() && !isStatusStale() && hostAddresses.equals(Addresses.ofNode(index, own))) {
             // A random delay within the interval spreads the status updates of many nodes.
             reportAfter((long) (context.profile().statusIntervalMillis() * context.random().nextDouble()));
         } else {
@@ -163,12 +163,12 @@ final class Kubelet {
 
     private void report() {
         if (!gone && !reporting) {
-            correcting = isWrong();
+            correctingStatus = isStatusStale();
             context.api().patchNode(index, name,
-                    NodeObjects.heartbeat(context.profile(), name, hostAddresses, correcting,
+                    NodeObjects.heartbeat(context.profile(), name, hostAddresses, correctingStatus,
                             context.clock().instant()));
             reporting = true;
-            lost = false;
+            presumedNotReady = false;
         }
     }
 
@@ -179,16 +179,16 @@ final class Kubelet {
             return;
         }
         if (!isSuccess(written.code())) {
-            lost |= correcting;
+            presumedNotReady |= correctingStatus;
             reportAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
             return;
         }
         reportedAt = written.version();
-        if (isWrong()) {
+        if (isStatusStale()) {
             report();
         } else {
             reportLater();
-            if (correcting) {
+            if (correctingStatus) {
                 pods.values().forEach(pod -> pod.guard(PodWorker::compare));
             }
         }
@@ -197,24 +197,24 @@ final class Kubelet {
     /** Handles a differing Node status. Stale watch events about a status that was already corrected are ignored. */
     private void statusDiffers(long version) {
         differedAt = Math.max(differedAt, version);
-        if (!uid.isEmpty() && isWrong()) {
+        if (!uid.isEmpty() && isStatusStale()) {
             report();
         }
     }
 
-    private boolean isWrong() { return lost || differedAt > reportedAt; }
+    private boolean isStatusStale() { return presumedNotReady || differedAt > reportedAt; }
 
     /**
      * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
      * pods as not ready.
      */
-    boolean isReported() { return !isWrong() && !reporting; }
+    boolean isReported() { return !isStatusStale() && !reporting; }
 
     // ---- lease
 
     private void writeLease() {
         Instant now = context.clock().instant();
-        tried = now;
+        lastLeaseAttempt = now;
         if (lease.length == 0) {
             context.api().createLease(index, NodeObjects.lease(context.profile(), name, uid, now));
         } else {
@@ -241,7 +241,7 @@ final class Kubelet {
             Instant now = context.clock().instant();
             // A slow response does not count as expiry: status updates from all nodes would keep a slow server
             // overloaded.
-            boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(tried);
+            boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(lastLeaseAttempt);
             long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
             boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
             renewed = now;
@@ -254,13 +254,13 @@ final class Kubelet {
             renewAfter(next);
             pods.values().forEach(pod -> pod.guard(PodWorker::review));
             if (hadEnded) {
-                lost = true; // the node watch that would report NotReady may be the last to reconnect
+                presumedNotReady = true; // the node watch that would report NotReady may be the last to reconnect
                 report();
             }
         } else if (written.code() == 409) {
             context.api().readLease(index, name);
             reportedAt = 0; // the store may have been restored from a backup
-            if (isWrong()) {
+            if (isStatusStale()) {
                 report();
             }
         } else {
@@ -294,7 +294,7 @@ final class Kubelet {
     }
 
     /** Whether another pod on this node uses one of the host ports. */
-    boolean hasTaken(PodWorker worker, List<HostPort> ports) {
+    boolean hasHostPortConflict(PodWorker worker, List<HostPort> ports) {
         Set<HostPort> taken = new HashSet<>();
         pods.values().stream().filter(other -> other != worker)
                 .forEach(other -> other.hostPorts().forEach(port -> taken.addAll(port.claims())));
@@ -302,7 +302,7 @@ final class Kubelet {
     }
 
     /** Returns why the node cannot satisfy the spec's resource requests for one of its pods, or empty if it can. */
-    String lacks(PodWorker worker, PodSpec spec) {
+    String insufficientResources(PodWorker worker, PodSpec spec) {
         for (String resource : List.of("cpu", "memory")) {
             long capacity = resource.equals("cpu") ? context.profile().milliCpu() : context.profile().memoryBytes();
             long wanted = amount(resource, spec.resources().path("requests"));

@@ -115,13 +115,13 @@ public final class NodeObjects {
     /**
      * Returns the status of a healthy node as a strategic merge patch.
      *
-     * @param turned whether the conditions have changed, so that {@code lastTransitionTime} is set too
+     * @param transitioned whether the conditions have changed, so that {@code lastTransitionTime} is set too
      */
-    static ObjectNode heartbeat(NodeProfile profile, String name, List<String> hostAddresses, boolean turned,
+    static ObjectNode heartbeat(NodeProfile profile, String name, List<String> hostAddresses, boolean transitioned,
             Instant now) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode status = patch.putObject("status");
-        conditions(status, turned, now);
+        conditions(status, transitioned, now);
         status.putObject("nodeInfo").put("containerRuntimeVersion", RUNTIME); // the Node may have been created by a user
         ArrayNode addresses = status.putArray("addresses");
         if (hostAddresses.stream().anyMatch(address -> address.contains(":"))) {
@@ -133,13 +133,13 @@ public final class NodeObjects {
         return patch;
     }
 
-    private static void conditions(ObjectNode status, boolean turned, Instant now) {
+    private static void conditions(ObjectNode status, boolean transitioned, Instant now) {
         ArrayNode conditions = status.putArray("conditions");
         for (String[] condition : CONDITIONS) {
             ObjectNode one = conditions.addObject().put("type", condition[0])
                     .put("status", statusOf(condition[0]))
                     .put("lastHeartbeatTime", Timestamps.format(now));
-            if (turned) {
+            if (transitioned) {
                 one.put("lastTransitionTime", Timestamps.format(now));
             }
             one.put("reason", condition[1]).put("message", condition[2]);

@@ -29,7 +29,7 @@ final class PodAddresses {
     /**
      * Allocates an IP round-robin, so that a released IP is reused as late as possible. Returns empty if none is free.
      */
-    String take() {
+    String allocate() {
         for (int i = 0; i < size - 3; i++) {
             int candidate = next;
             next = next + 1 < size - 1 ? next + 1 : 2;

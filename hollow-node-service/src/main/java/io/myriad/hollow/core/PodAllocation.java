@@ -35,7 +35,7 @@ final class PodAllocation {
         PodView pod = worker.pod();
         PodEvents events = worker.kubelet().events;
         String before = problem;
-        problem = worker.kubelet().lacks(worker, pod.spec());
+        problem = worker.kubelet().insufficientResources(worker, pod.spec());
         if (problem.isEmpty()) {
             spec = pod.spec();
             events.normal(pod, "ResizeStarted", "Pod resize started: " + PodStatuses.resources(pod, ""));

@@ -38,7 +38,7 @@ final class PodCommandState {
     void learn(CommandEnds result) {
         awaited = "";
         ends = result;
-        for (CommandEnds.End end : result.all()) {
+        for (CommandEnds.Outcome end : result.all()) {
             if (!end.problem().isEmpty()) {
                 worker.kubelet().events.startFailed(worker.pod(), end.container(), end.problem());
             }

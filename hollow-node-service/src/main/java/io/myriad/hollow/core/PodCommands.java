@@ -103,7 +103,7 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
      * @param checkpoint see {@link Budget}
      */
     public CommandEnds run(Runnable checkpoint) {
-        List<CommandEnds.End> ends = new ArrayList<>();
+        List<CommandEnds.Outcome> ends = new ArrayList<>();
         long spent = 0;
         for (JsonNode container : JsonMapper.shared().readTree(containers)) {
             if (spent >= POD_WORK_MAX) {
@@ -115,10 +115,10 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
                 CommandRun run = CommandRun.of(texts(container.path("words")), new Variables(container, fields, budget),
                         Instant.EPOCH, budget);
                 if (run != null) {
-                    ends.add(new CommandEnds.End(name, run.duration().toSeconds(), run.exitCode(), ""));
+                    ends.add(new CommandEnds.Outcome(name, run.duration().toSeconds(), run.exitCode(), ""));
                 }
             } catch (LimitException e) {
-                ends.add(new CommandEnds.End(name, 0, START_ERROR, String.valueOf(e.getMessage())));
+                ends.add(new CommandEnds.Outcome(name, 0, START_ERROR, String.valueOf(e.getMessage())));
                 spent += CommandRun.WORK_MAX;
             }
             spent += budget.spent();

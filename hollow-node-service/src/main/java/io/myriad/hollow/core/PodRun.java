@@ -22,16 +22,16 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int
     /**
      * The state of the pod's containers.
      *
-     * @param begun when the sandbox was created
-     * @param turned the time of the last readiness transition
+     * @param sandboxCreated when the sandbox was created
+     * @param lastTransition the time of the last readiness transition
      * @param initializing whether an init container blocks the others
      * @param state the state of the containers that the behavior applies to, or of the blocking init container
      * @param last their last termination state, if any
      * @param restarts their restart count
-     * @param debugging the start time of each ephemeral container
+     * @param ephemeralStartTimes the start time of each ephemeral container
      */
-    record Containers(Instant begun, Instant turned, boolean initializing, ContainerState state,
-            ContainerState.@Nullable Terminated last, int restarts, List<Instant> debugging) {
+    record Containers(Instant sandboxCreated, Instant lastTransition, boolean initializing, ContainerState state,
+            ContainerState.@Nullable Terminated last, int restarts, List<Instant> ephemeralStartTimes) {
         /** Whether the init containers have completed. */
         boolean areInitialized() {
             return !initializing && !(state instanceof ContainerState.Waiting waiting
@@ -49,20 +49,20 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int
             return PodStatuses.WAITING;
         }
         ContainerState state = containers.state();
-        if (pod.spec().behavior().concerns(container)
+        if (pod.spec().behavior().appliesTo(container)
                 || state instanceof ContainerState.Waiting waiting && !waiting.alone()) {
             return state;
         }
         return hasEnded()
-                ? new ContainerState.Terminated(signalExitCode, 0, containers.begun(),
-                        containers.turned())
-                : new ContainerState.Running(containers.begun(), ContainerState.Health.READY, 0);
+                ? new ContainerState.Terminated(signalExitCode, 0, containers.sandboxCreated(),
+                        containers.lastTransition())
+                : new ContainerState.Running(containers.sandboxCreated(), ContainerState.Health.READY, 0);
     }
 
     /** Returns the final state of a sidecar or ephemeral container, which runs until the kubelet stops it. */
     ContainerState stoppedAfter(Instant started) {
         return new ContainerState.Terminated(signalExitCode == 0 ? ContainerState.STOPPED : signalExitCode, 0, started,
-                containers.turned());
+                containers.lastTransition());
     }
 
     boolean hasEnded() {

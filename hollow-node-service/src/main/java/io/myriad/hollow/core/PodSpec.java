@@ -22,7 +22,7 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
         Behavior behavior, List<Reference> references, List<HostPort> hostPorts) {
     /** Placeholder for a spec that cannot be decoded. */
     static final PodSpec EMPTY = new PodSpec(List.of(), List.of(), List.of(), RestartPolicy.NEVER, false, -1,
-            MissingNode.getInstance(), Behavior.ORDINARY, List.of(), List.of());
+            MissingNode.getInstance(), Behavior.DEFAULT, List.of(), List.of());
 
     PodSpec with(Behavior other) {
         return other.equals(behavior)
@@ -38,14 +38,14 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
 
     /** Returns the containers that the pod's behavior applies to. */
     List<Container> behaving() {
-        return behavior.container().isEmpty() ? containers : containers.stream().filter(behavior::concerns).toList();
+        return behavior.container().isEmpty() ? containers : containers.stream().filter(behavior::appliesTo).toList();
     }
 
     /** Returns the containers that the pod's behavior does not apply to; they run normally. */
     List<Container> others() {
         return behavior.container().isEmpty()
                 ? List.of()
-                : containers.stream().filter(container -> !behavior.concerns(container)).toList();
+                : containers.stream().filter(container -> !behavior.appliesTo(container)).toList();
     }
 
     /** Returns the init container with an invalid image name, or null. */
@@ -53,7 +53,7 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
     Container refusedInitContainer() {
         return behavior.fault() != Behavior.Fault.IMAGE_NAME
                 ? null
-                : initContainers.stream().filter(behavior::concerns).findFirst().orElse(null);
+                : initContainers.stream().filter(behavior::appliesTo).findFirst().orElse(null);
     }
 
     /**

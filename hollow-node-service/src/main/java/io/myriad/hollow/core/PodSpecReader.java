@@ -36,7 +36,7 @@ final class PodSpecReader {
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : pod.path("spec").path(list)) {
                 if (!ImageName.problem(container.path("image").asString("")).isEmpty()) {
-                    return asked.refusing(container.path("name").asString(""));
+                    return asked.withInvalidImage(container.path("name").asString(""));
                 }
             }
         }

@@ -68,17 +68,17 @@ final class PodStatuses {
         for (int i = 0; i < pod.spec().containers().size(); i++) {
             Container container = pod.spec().containers().get(i);
             JsonNode allocated = run.allocated().containers().get(i).resources();
-            if (!run.containers().initializing() && pod.spec().behavior().concerns(container)) {
+            if (!run.containers().initializing() && pod.spec().behavior().appliesTo(container)) {
                 container(containers, pod, container, run.containers().state(), run.containers().last(),
                         run.containers().restarts(), allocated);
             } else {
                 container(containers, pod, container, run.stateOf(pod, container), null, 0, allocated);
             }
         }
-        if (!run.containers().debugging().isEmpty()) {
+        if (!run.containers().ephemeralStartTimes().isEmpty()) {
             ArrayNode ephemeral = status.putArray("ephemeralContainerStatuses");
-            for (int i = 0; i < run.containers().debugging().size(); i++) {
-                Instant started = run.containers().debugging().get(i);
+            for (int i = 0; i < run.containers().ephemeralStartTimes().size(); i++) {
+                Instant started = run.containers().ephemeralStartTimes().get(i);
                 Container container = pod.spec().ephemeralContainers().get(i);
                 container(ephemeral, pod, container,
                         run.hasEnded()
@@ -118,11 +118,11 @@ final class PodStatuses {
 
     private static ContainerState initState(Container container, PodRun run) {
         if (!container.sidecar()) {
-            return new ContainerState.Terminated(0, 0, run.containers().begun(), run.containers().begun());
+            return new ContainerState.Terminated(0, 0, run.containers().sandboxCreated(), run.containers().sandboxCreated());
         }
         return run.hasEnded()
-                ? run.stoppedAfter(run.containers().begun())
-                : new ContainerState.Running(run.containers().begun(), ContainerState.Health.READY, 0);
+                ? run.stoppedAfter(run.containers().sandboxCreated())
+                : new ContainerState.Running(run.containers().sandboxCreated(), ContainerState.Health.READY, 0);
     }
 
     /** Returns a patch of the readiness conditions only, as needed when a readiness gate changes. */
@@ -163,12 +163,12 @@ final class PodStatuses {
         boolean sandbox = !run.addresses().isEmpty() && !run.hasEnded();
         condition(conditions, pod, "PodReadyToStartContainers", sandbox, "PodSandboxNotReady",
                 run.hasEnded() ? "pod sandbox is not ready" : "no pod sandbox exists",
-                sandbox ? run.containers().begun() : run.hasEnded() ? run.containers().turned() : run.accepted());
+                sandbox ? run.containers().sandboxCreated() : run.hasEnded() ? run.containers().lastTransition() : run.accepted());
         List<Container> init = pod.spec().initContainers();
         boolean initialized = init.isEmpty() || run.containers().areInitialized();
         ObjectNode condition = condition(conditions, pod, "Initialized", initialized, "ContainersNotInitialized",
                 "containers with incomplete status: " + names(incomplete(pod, run)),
-                init.isEmpty() || !initialized ? run.accepted() : run.containers().begun());
+                init.isEmpty() || !initialized ? run.accepted() : run.containers().sandboxCreated());
         if (run.phase().equals("Succeeded")) {
             condition.put("reason", "PodCompleted");
         }
@@ -181,11 +181,11 @@ final class PodStatuses {
             condition(conditions, pod, "PodScheduled", true, "", "", run.accepted());
         }
         if (PodFailure.EVICTED.equals(run.failure())) {
-            condition(conditions, pod, "DisruptionTarget", true, "", "", run.containers().turned())
+            condition(conditions, pod, "DisruptionTarget", true, "", "", run.containers().lastTransition())
                     .put("reason", "TerminationByKubelet").put("message", PodFailure.EVICTED.message());
         }
         if (!run.resizeProblem().isEmpty()) {
-            condition(conditions, pod, "PodResizePending", true, "", "", run.containers().turned())
+            condition(conditions, pod, "PodResizePending", true, "", "", run.containers().lastTransition())
                     .put("reason", "Deferred")
                     .put("message", run.resizeProblem());
         }
@@ -207,7 +207,7 @@ final class PodStatuses {
     private static void ready(ArrayNode conditions, PodView pod, PodRun run) {
         if (run.containers().areReady()) {
             condition(conditions, pod, "Ready", pod.gateProblem().isEmpty(), "ReadinessGatesNotReady",
-                    pod.gateProblem(), run.containers().turned());
+                    pod.gateProblem(), run.containers().lastTransition());
         } else {
             containersReady(conditions, "Ready", pod, run);
         }
@@ -229,7 +229,7 @@ final class PodStatuses {
                                     && running.ready())))
                             .toList());
         }
-        condition(conditions, pod, type, ready, reason, message, run.containers().turned());
+        condition(conditions, pod, type, ready, reason, message, run.containers().lastTransition());
     }
 
     /** Adds a condition. Reason and message are set only if it is false; otherwise nulls clear the previous values. */
@@ -325,8 +325,8 @@ final class PodStatuses {
     private static ObjectNode patch(PodView pod) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("uid", pod.uid());
-        if (pod.ruled() != null) {
-            metadata.set("annotations", pod.ruled());
+        if (pod.ruleAnnotations() != null) {
+            metadata.set("annotations", pod.ruleAnnotations());
         }
         return patch;
     }

@@ -54,11 +54,11 @@ final class PodWorker {
     /** Fires at the pod's active deadline or, during termination, when the containers stop. */
     private TimingWheel.@Nullable Timer timer;
     /** Whether the last written status has been observed. If so, any later difference is another client's change. */
-    private boolean shown;
+    private boolean lastWriteObserved;
     /** Whether the status in the API is known to be current. Lets {@link #review} skip idle pods cheaply. */
-    private boolean settled;
+    private boolean statusInSync;
     /** Whether the last review found a difference, which may have been due to a write not yet observed. */
-    private boolean doubted;
+    private boolean mismatchSuspected;
 
     PodWorker(PodView pod, Kubelet kubelet, PodAddresses addresses) {
         this.original = pod;
@@ -190,11 +190,11 @@ final class PodWorker {
 
     /** Immediately reverts status changes made by other clients. */
     void compare() {
-        settled = agrees();
-        if (settled) {
-            shown = true;
-            doubted = false;
-        } else if (shown && kubelet.isReported() && !writes.isPending()) {
+        statusInSync = isStatusCurrent();
+        if (statusInSync) {
+            lastWriteObserved = true;
+            mismatchSuspected = false;
+        } else if (lastWriteObserved && kubelet.isReported() && !writes.isPending()) {
             correct();
         }
     }
@@ -203,20 +203,20 @@ final class PodWorker {
      * Periodic check for status differences that no watch event revealed. Corrects a difference seen twice in a row.
      */
     void review() {
-        if (settled && allocation.problem().isEmpty()) {
+        if (statusInSync && allocation.problem().isEmpty()) {
             return;
         }
         if (!allocation.problem().isEmpty() && isRunning()) {
             resize();
         }
-        boolean differs = !writes.isPending() && !agrees();
-        if (differs && doubted) {
+        boolean differs = !writes.isPending() && !isStatusCurrent();
+        if (differs && mismatchSuspected) {
             correct();
         }
-        doubted = differs && !doubted;
+        mismatchSuspected = differs && !mismatchSuspected;
     }
 
-    private boolean agrees() {
+    private boolean isStatusCurrent() {
         return switch (state) {
             case NEW, STOPPING -> true;
             case ACTIVE -> switch (containers.state()) {
@@ -286,14 +286,14 @@ final class PodWorker {
             adopt();
             return;
         }
-        tellProblems();
-        if (pod.acceptedMillis() == 0 && !pod.spec().hostPorts().isEmpty()
-                && kubelet.hasTaken(this, pod.spec().hostPorts())) {
+        reportInvalidAnnotations();
+        if (pod.startTimeMillis() == 0 && !pod.spec().hostPorts().isEmpty()
+                && kubelet.hasHostPortConflict(this, pod.spec().hostPorts())) {
             reject(PodFailure.PORTS_TAKEN);
             return;
         }
         if (pod.address().isEmpty()) {
-            address = pod.spec().hostNetwork() ? kubelet.hostAddresses().getFirst() : addresses.take();
+            address = pod.spec().hostNetwork() ? kubelet.hostAddresses().getFirst() : addresses.allocate();
         } else {
             address = pod.address();
             addresses.reserve(address);
@@ -305,20 +305,20 @@ final class PodWorker {
         }
     }
 
-    private void tellProblems() {
+    private void reportInvalidAnnotations() {
         for (String problem : pod.spec().behavior().problems()) {
             kubelet.events.warning(pod, "InvalidAnnotation", problem);
         }
     }
 
     private void accept() {
-        accepted = pod.acceptedMillis() > 0 ? Timestamps.ofSeconds(pod.acceptedMillis() / 1_000) : clock();
+        accepted = pod.startTimeMillis() > 0 ? Timestamps.ofSeconds(pod.startTimeMillis() / 1_000) : clock();
     }
 
     private void adopt() {
         address = pod.address();
         addresses.reserve(address);
-        shown = true;
+        lastWriteObserved = true;
         containers.adopt(pod);
     }
 
@@ -355,7 +355,7 @@ final class PodWorker {
             planDeadline();
             containers.startEphemeral();
             if (!was.behavior().equals(wanted.behavior())) {
-                tellProblems();
+                reportInvalidAnnotations();
                 containers.behave();
             }
             if (was.resources().equals(wanted.resources()) && allocation.problem().isEmpty()) {
@@ -448,7 +448,7 @@ final class PodWorker {
     private void remove(boolean ran) {
         setTimer(0, null);
         state = State.REMOVING;
-        settled = false;
+        statusInSync = false;
         if (ran) {
             signalExitCode = pod.graceSeconds() * 1_000.0 > kubelet.context.profile().podStopMillis()
                     ? ContainerState.STOPPED
@@ -490,14 +490,14 @@ final class PodWorker {
     }
 
     private void write(Supplier<ObjectNode> patch) {
-        shown = false;
-        settled = false;
+        lastWriteObserved = false;
+        statusInSync = false;
         writes.patch(patch);
     }
 
     private void writePart(Supplier<ObjectNode> patch) {
-        shown = false;
-        settled = false;
+        lastWriteObserved = false;
+        statusInSync = false;
         writes.patchPart(patch);
     }
 

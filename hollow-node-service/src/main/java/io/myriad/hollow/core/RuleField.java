@@ -21,7 +21,7 @@ enum RuleField {
         @Override
         Stream<String> texts(JsonNode pod) {
             return pod.path("spec").path("containers").valueStream()
-                    .flatMap(container -> ImageName.spellings(container.path("image").asString("")));
+                    .flatMap(container -> ImageName.equivalentNames(container.path("image").asString("")));
         }
 
         @Override

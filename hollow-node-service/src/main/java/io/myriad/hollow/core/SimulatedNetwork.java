@@ -32,8 +32,8 @@ public final class SimulatedNetwork {
     }
 
     /** Allocates a pod IP on a node. */
-    public synchronized String take(String node) {
-        return range(node).take();
+    public synchronized String allocate(String node) {
+        return range(node).allocate();
     }
 
     /** Marks the IP of an existing pod as allocated. */

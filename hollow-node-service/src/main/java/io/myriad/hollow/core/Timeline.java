@@ -32,7 +32,7 @@ final class Timeline {
                     ? ContainerState.Health.UNREADY
                     : ContainerState.Health.STARTING;
         }
-        boolean ready = behavior.fault() != Behavior.Fault.READINESS && turns(behavior, time) % 2 == 0;
+        boolean ready = behavior.fault() != Behavior.Fault.READINESS && readinessTransitions(behavior, time) % 2 == 0;
         return ready ? ContainerState.Health.READY : ContainerState.Health.UNREADY;
     }
 
@@ -46,7 +46,7 @@ final class Timeline {
         Behavior behavior = spec.behavior();
         long end = behavior.endMillis(spec.restartPolicy());
         return earlier(earlier(end < 0 ? null : new End(end), probeFailure(behavior, time)),
-                turn(behavior, Math.max(0, time)));
+                nextReadinessChange(behavior, Math.max(0, time)));
     }
 
     private static @Nullable Step earlier(@Nullable Step one, @Nullable Step other) {
@@ -66,18 +66,18 @@ final class Timeline {
                 : null;
     }
 
-    private static @Nullable Step turn(Behavior behavior, long time) {
+    private static @Nullable Step nextReadinessChange(Behavior behavior, long time) {
         long start = startMillis(behavior);
         if (time < start) {
             return start == NEVER ? null : new Turn(start);
         }
         return behavior.flapSeconds() < 0
                 ? null
-                : new Turn(start + (turns(behavior, time) + 1) * behavior.flapSeconds() * 1_000L);
+                : new Turn(start + (readinessTransitions(behavior, time) + 1) * behavior.flapSeconds() * 1_000L);
     }
 
     /** Returns the number of readiness transitions since the containers first became ready. */
-    private static long turns(Behavior behavior, long time) {
+    private static long readinessTransitions(Behavior behavior, long time) {
         return behavior.flapSeconds() < 0 ? 0 : (time - startMillis(behavior)) / (behavior.flapSeconds() * 1_000L);
     }
 

@@ -63,7 +63,7 @@ final class ClientInput {
 
     /** Returns the stream that the program reads. A blocked read releases the program's slot. */
     InputStream open(Slot slot) {
-        return new PieceInput() {
+        return new ChunkedInputStream() {
             @Override
 
             byte @Nullable [] next() throws InterruptedIOException {

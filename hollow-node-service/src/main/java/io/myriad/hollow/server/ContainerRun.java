@@ -22,23 +22,23 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
      * Returns the run whose log a kubelet serves: the current one, or else the last one.
      *
      * @param previous whether to return the run before that instead
-     * @throws Refusal if there is no such run, with the kubelet's message
+     * @throws RequestRejectedException if there is no such run, with the kubelet's message
      */
     static ContainerRun find(JsonNode pod, String container, boolean previous) {
         String name = pod.path("metadata").path("name").asString("");
         if (spec(pod, container) == null) {
-            throw new Refusal(404, "container \"" + container + "\" not found in pod \"" + name + "\"");
+            throw new RequestRejectedException(404, "container \"" + container + "\" not found in pod \"" + name + "\"");
         }
         String which = "container \"" + container + "\" in pod \"" + name + "\"";
         JsonNode status = named(pod.path("status"), STATUSES, container);
         if (status == null) {
-            throw new Refusal(400, which + " is not available");
+            throw new RequestRejectedException(400, which + " is not available");
         }
         JsonNode state = status.path("state");
         JsonNode last = status.path("lastState").path("terminated");
         if (previous) {
             if (!hasRun(last)) {
-                throw new Refusal(400, "previous terminated " + which + " not found");
+                throw new RequestRejectedException(400, "previous terminated " + which + " not found");
             }
             return ended(last);
         }
@@ -52,9 +52,9 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
             return ended(last);
         }
         if (state.has("terminated")) {
-            throw new Refusal(400, which + " is terminated");
+            throw new RequestRejectedException(400, which + " is terminated");
         }
-        throw new Refusal(400, which + " is waiting to start" + reason(state.path("waiting")));
+        throw new RequestRejectedException(400, which + " is waiting to start" + reason(state.path("waiting")));
     }
 
     private static String reason(JsonNode waiting) {

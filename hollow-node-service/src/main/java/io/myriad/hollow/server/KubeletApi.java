@@ -53,7 +53,7 @@ final class KubeletApi {
     void serve(ServerExchange exchange) {
         try {
             route(exchange);
-        } catch (Refusal refusal) {
+        } catch (RequestRejectedException refusal) {
             exchange.answer(refusal.code, refusal.text());
         }
     }
@@ -95,8 +95,8 @@ final class KubeletApi {
         return exchange.path().startsWith("/metrics") && exchange.header(NODE_HEADER).isEmpty();
     }
 
-    private static Refusal notFound() {
-        return new Refusal(404, "404 page not found\n");
+    private static RequestRejectedException notFound() {
+        return new RequestRejectedException(404, "404 page not found\n");
     }
 
     /**
@@ -132,7 +132,7 @@ final class KubeletApi {
         ObjectNode pod = pods.pod(namespace, name);
         String node = exchange.header(NODE_HEADER);
         if (pod == null || !nodes.test(nodeOf(pod)) || !node.isEmpty() && !node.equals(nodeOf(pod))) {
-            throw new Refusal(404, "pod \"" + name + "\" does not exist");
+            throw new RequestRejectedException(404, "pod \"" + name + "\" does not exist");
         }
         return pod;
     }
@@ -163,7 +163,7 @@ final class KubeletApi {
     private void node(ServerExchange exchange, String path) {
         String node = exchange.header(NODE_HEADER);
         if (!nodes.test(node)) {
-            throw new Refusal(node.isEmpty() ? 400 : 404, node.isEmpty()
+            throw new RequestRejectedException(node.isEmpty() ? 400 : 404, node.isEmpty()
                     ? "this server has many nodes: name one in the header " + NODE_HEADER
                     : "node \"" + node + "\" not found");
         }

@@ -30,15 +30,15 @@ record KubeletAuthorizer(ClientAuthorizer clients) {
         return decision;
     }
 
-    /** @throws Refusal unless the decision allows the request */
+    /** @throws RequestRejectedException unless the decision allows the request */
     static void require(ClientAuthorizer.Decision decision, ComponentPages.Request request) {
         switch (decision) {
             case YES -> {
             }
-            case UNKNOWN_CLIENT -> throw new Refusal(401, "Unauthorized");
-            case NO -> throw new Refusal(403, "Forbidden (verb=" + verb(request) + ", resource=nodes, subresource(s)=["
+            case UNKNOWN_CLIENT -> throw new RequestRejectedException(401, "Unauthorized");
+            case NO -> throw new RequestRejectedException(403, "Forbidden (verb=" + verb(request) + ", resource=nodes, subresource(s)=["
                     + String.join(" ", subresources(request)) + "])\n");
-            case NOT_ANSWERED -> throw new Refusal(503, "Service Unavailable");
+            case NOT_ANSWERED -> throw new RequestRejectedException(503, "Service Unavailable");
         }
     }
 

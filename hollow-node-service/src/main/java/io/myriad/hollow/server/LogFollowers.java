@@ -85,12 +85,12 @@ final class LogFollowers {
     void admit(ServerExchange exchange, String namespace, ContainerLog followed) {
         if (size.incrementAndGet() > FOLLOWERS_MAX) {
             size.decrementAndGet();
-            throw new Refusal(429, "too many clients follow logs: " + FOLLOWERS_MAX);
+            throw new RequestRejectedException(429, "too many clients follow logs: " + FOLLOWERS_MAX);
         }
         MemoryPool.Account account = memory.open(namespace);
         if (!account.reserve(followed.bytes())) {
             size.decrementAndGet();
-            throw new Refusal(429, "too many clients follow long logs in namespace " + namespace);
+            throw new RequestRejectedException(429, "too many clients follow long logs in namespace " + namespace);
         }
         exchange.onClose(() -> {
             size.decrementAndGet();

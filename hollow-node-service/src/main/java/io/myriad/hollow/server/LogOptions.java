@@ -21,7 +21,7 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
         long limitBytes, boolean empty) {
     private static final List<String> STREAMS = List.of("All", "Stdout", "Stderr");
 
-    /** @throws Refusal if a value is invalid */
+    /** @throws RequestRejectedException if a value is invalid */
     static LogOptions parse(Map<String, List<String>> query, Instant now) {
         long tail = number(query, text(query, "tailLines").isEmpty() ? "tail" : "tailLines", 0);
         long sinceSeconds = number(query, "sinceSeconds", 1);
@@ -37,12 +37,12 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
             return new LogOptions(flag(query, "follow"), flag(query, "previous"), flag(query, "timestamps"), since,
                     tail, number(query, "limitBytes", 1), stream.equals("Stderr"));
         } catch (DateTimeException | ArithmeticException malformed) {
-            throw new Refusal(400, "{\"message\": \"Unable to decode query.\"}");
+            throw new RequestRejectedException(400, "{\"message\": \"Unable to decode query.\"}");
         }
     }
 
-    private static Refusal invalid() {
-        return new Refusal(422, "{\"message\": \"Invalid request.\"}");
+    private static RequestRejectedException invalid() {
+        return new RequestRejectedException(422, "{\"message\": \"Invalid request.\"}");
     }
 
     private static String text(Map<String, List<String>> query, String name) {
@@ -66,7 +66,7 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
             }
             return number;
         } catch (NumberFormatException malformed) {
-            throw new Refusal(400, "{\"message\": \"Unable to decode query.\"}");
+            throw new RequestRejectedException(400, "{\"message\": \"Unable to decode query.\"}");
         }
     }
 }

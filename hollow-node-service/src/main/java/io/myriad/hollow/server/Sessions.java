@@ -69,10 +69,10 @@ final class Sessions {
         String namespace = namespace(pod);
         synchronized (this) {
             if (size >= SESSIONS_MAX) {
-                throw new Refusal(429, "too many sessions in containers: " + SESSIONS_MAX);
+                throw new RequestRejectedException(429, "too many sessions in containers: " + SESSIONS_MAX);
             }
             if (byNamespace.getOrDefault(namespace, 0) >= NAMESPACE_SESSIONS_MAX) {
-                throw new Refusal(429, "too many sessions in namespace " + namespace + ": " + NAMESPACE_SESSIONS_MAX);
+                throw new RequestRejectedException(429, "too many sessions in namespace " + namespace + ": " + NAMESPACE_SESSIONS_MAX);
             }
             count(namespace, 1);
         }
@@ -93,7 +93,7 @@ final class Sessions {
         JsonNode container = running(pod, name);
         List<String> command = exchange.query().getOrDefault("command", List.of());
         if (command.isEmpty()) {
-            throw new Refusal(400, "you must specify at least 1 command");
+            throw new RequestRejectedException(400, "you must specify at least 1 command");
         }
         Set<CommandStream> streams = streams(exchange.query());
         start(exchange, pod, streams,
@@ -116,7 +116,7 @@ final class Sessions {
         LogCursor cursor = new LogCursor(log, LogOptions.parse(Map.of("tailLines", List.of("0")), now), now);
         Upgrade upgrade = new Upgrade(exchange);
         if (!upgrade.isRequested()) {
-            throw upgrade.refusal();
+            throw upgrade.negotiationError();
         }
         followers.admit(exchange, namespace(pod), log);
         start(exchange, pod, streams, (in, client) -> followers.add(namespace(pod),
@@ -126,7 +126,7 @@ final class Sessions {
     private static JsonNode running(JsonNode pod, String name) {
         JsonNode container = ContainerRun.spec(pod, name);
         if (container == null || !ContainerRun.isRunning(pod, name)) {
-            throw new Refusal(500, "container not found (\"" + name + "\")");
+            throw new RequestRejectedException(500, "container not found (\"" + name + "\")");
         }
         return container;
     }
@@ -145,18 +145,18 @@ final class Sessions {
             streams.remove(CommandStream.STDERR); // a TTY merges stderr into stdout
         }
         if (streams.stream().allMatch(stream -> stream == CommandStream.RESIZE)) {
-            throw new Refusal(400, "you must specify at least 1 of stdin, stdout, stderr");
+            throw new RequestRejectedException(400, "you must specify at least 1 of stdin, stdout, stderr");
         }
         streams.add(CommandStream.ERROR);
         return streams;
     }
 
     /** An action on a shell, which returns an exit code. */
-    private interface Use {
+    private interface ShellAction {
         int of(Shell shell) throws IOException, InterruptedException;
     }
 
-    private void run(JsonNode pod, JsonNode container, Use use, Set<CommandStream> streams, ClientInput input,
+    private void run(JsonNode pod, JsonNode container, ShellAction use, Set<CommandStream> streams, ClientInput input,
             CommandClient client) {
         boolean terminal = streams.contains(CommandStream.RESIZE);
         CompletableFuture<?> session = programs.startSession(namespace(pod), slot -> {
@@ -182,7 +182,7 @@ final class Sessions {
         Upgrade upgrade = new Upgrade(exchange);
         boolean webSocket = upgrade.offersWebSocket(WebSocketCommand.PROTOCOLS);
         if (!webSocket && !upgrade.offersSpdy(SpdyCommand.PROTOCOL)) {
-            throw upgrade.refusal();
+            throw upgrade.negotiationError();
         }
         admit(exchange, pod);
         Upgrade.Handlers handlers = channel -> {
@@ -232,7 +232,7 @@ final class Sessions {
             admit(exchange, pod);
             upgrade.toSpdy(SpdyPortForward.PROTOCOL, channel -> List.of(new SpdyPortForward(channel, pages)));
         } else {
-            throw upgrade.refusal();
+            throw upgrade.negotiationError();
         }
     }
 
@@ -247,6 +247,6 @@ final class Sessions {
         } catch (NumberFormatException malformed) {
             // Reported below.
         }
-        throw new Refusal(400, "query parameter \"port\" is required, with ports from 1 to 65535");
+        throw new RequestRejectedException(400, "query parameter \"port\" is required, with ports from 1 to 65535");
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A TTY line discipline: echoes the input and passes it to the program line by line. Backspace edits the line, Ctrl-C
  * discards it, and Ctrl-D ends the input.
  */
-final class Terminal extends PieceInput {
+final class Terminal extends ChunkedInputStream {
     private static final int LINE_BYTES_MAX = 4 << 10;
     private static final int INTERRUPT = 3;
     private static final int END_OF_INPUT = 4;

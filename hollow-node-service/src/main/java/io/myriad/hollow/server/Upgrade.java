@@ -77,10 +77,10 @@ final class Upgrade {
     }
 
     /** Returns the error for a client that offers no supported protocol. */
-    Refusal refusal() {
+    RequestRejectedException negotiationError() {
         return isRequested()
-                ? new Refusal(403, "unable to upgrade: unable to negotiate protocol")
-                : new Refusal(400, "Upgrade request required");
+                ? new RequestRejectedException(403, "unable to upgrade: unable to negotiate protocol")
+                : new RequestRejectedException(400, "Upgrade request required");
     }
 
     void toWebSocket(String protocols, Handlers handlers) {

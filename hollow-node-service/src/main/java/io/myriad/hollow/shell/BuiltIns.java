@@ -93,7 +93,7 @@ final class BuiltIns {
             int equals = word.indexOf('=');
             String name = equals < 0 ? word : word.substring(0, equals);
             if (!ScriptText.isName(name)) {
-                shell.sandbox.lose();
+                shell.sandbox.markUnsupported();
                 throw new ShellException(words.getFirst() + ": " + word + ": bad variable name");
             }
             if (equals >= 0) {
@@ -109,7 +109,7 @@ final class BuiltIns {
             throw new ShellException("local: not in a function");
         }
         for (String word : words.subList(1, words.size())) {
-            shell.hide(word.split("=", 2)[0]);
+            shell.declareLocal(word.split("=", 2)[0]);
         }
         return declare(shell, words, name -> {});
     }
@@ -117,7 +117,7 @@ final class BuiltIns {
     private static int unset(Interpreter shell, List<String> words) throws ShellException {
         for (String name : words.subList(1, words.size())) {
             if (name.startsWith("-")) {
-                shell.sandbox.lose();
+                shell.sandbox.markUnsupported();
             } else {
                 shell.set(name, null);
             }
@@ -173,7 +173,7 @@ final class BuiltIns {
                 return;
             }
         }
-        shell.sandbox.lose();
+        shell.sandbox.markUnsupported();
         throw new ShellException("set: Illegal option " + name);
     }
 
@@ -193,7 +193,7 @@ final class BuiltIns {
         boolean raw = words.size() > 1 && words.get(1).equals("-r");
         List<String> names = words.subList(raw ? 2 : 1, words.size());
         if (names.isEmpty() || names.getFirst().startsWith("-")) {
-            shell.sandbox.lose();
+            shell.sandbox.markUnsupported();
             return shell.fail("read: arg count");
         }
         try (Buffer line = new Buffer(shell.budget)) {
@@ -232,7 +232,7 @@ final class BuiltIns {
         shell.budget.spend(path.length());
         String directory = Invocation.absolute(shell.directory, path);
         if (!shell.sandbox.isDirectory(directory)) {
-            shell.sandbox.lose(); // it may exist in the real image
+            shell.sandbox.markUnsupported(); // it may exist in the real image
             return shell.fail("cd: can't cd to " + path);
         }
         shell.directory = directory;
@@ -245,7 +245,7 @@ final class BuiltIns {
         if (words.size() == 3 && words.get(1).equals("-v")) {
             String name = words.get(2);
             if (!TABLE.containsKey(name) && !Programs.TABLE.containsKey(name)) {
-                shell.sandbox.lose(); // it may exist in the real image
+                shell.sandbox.markUnsupported(); // it may exist in the real image
                 return 127;
             }
             shell.out.write(Sandbox.bytes((TABLE.containsKey(name) ? "" : "/bin/") + name + "\n"));

@@ -19,7 +19,7 @@ sealed interface Command {
     record Not(Command command) implements Command {}
 
     /** An AND-OR list: runs the second command if the first succeeded ({@code &&}) or failed ({@code ||}). */
-    record Either(Command first, boolean afterSuccess, Command second) implements Command {}
+    record AndOr(Command first, boolean afterSuccess, Command second) implements Command {}
 
     /** A list of commands that run sequentially. */
     record Sequence(List<Command> commands) implements Command {}

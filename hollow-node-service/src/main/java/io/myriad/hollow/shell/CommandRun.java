@@ -96,7 +96,7 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
 
         Output(Instant started) {
             this.now = started;
-            this.end = started.plus(FOR_EVER);
+            this.end = started.plus(FOREVER);
         }
 
         @Override

@@ -54,8 +54,8 @@ final class Conditions {
         if (invocation.name().endsWith("[")) {
             String end = "]".repeat(invocation.name().endsWith("[[") ? 2 : 1);
             if (words.isEmpty() || !words.getLast().equals(end)) {
-                invocation.sandbox().lose(); // shells with [[ support more operators than this one
-                return invocation.fail(Invocation.MISUSED, "missing " + end);
+                invocation.sandbox().markUnsupported(); // shells with [[ support more operators than this one
+                return invocation.fail(Invocation.USAGE_ERROR, "missing " + end);
             }
             words = words.subList(0, words.size() - 1);
         }
@@ -67,7 +67,7 @@ final class Conditions {
             }
             return holds ? 0 : 1;
         } catch (ShellException e) {
-            return invocation.fail(Invocation.MISUSED, e.problem());
+            return invocation.fail(Invocation.USAGE_ERROR, e.problem());
         }
     }
 
@@ -134,7 +134,7 @@ final class Conditions {
             return test.holds(this, words.get(at++));
         }
         if (left > 1 && first.length() == 2 && first.charAt(0) == '-' && Character.isLetter(first.charAt(1))) {
-            invocation.sandbox().lose();
+            invocation.sandbox().markUnsupported();
             throw new ShellException(first + ": unexpected operator");
         }
         return !first.isEmpty();

@@ -62,9 +62,9 @@ final class Expansion {
             for (Part part : word.parts()) {
                 switch (part) {
                     case Part.Text text -> add(text.text(), text.quoted(), splitsText);
-                    case Part.Variable variable -> expand(variable, splits);
-                    case Part.Output output -> add(shell.output(output.commands()), output.quoted(), splits);
-                    case Part.Sum sum -> add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
+                    case Part.ParameterExpansion variable -> expand(variable, splits);
+                    case Part.CommandSubstitution output -> add(shell.output(output.commands()), output.quoted(), splits);
+                    case Part.ArithmeticExpansion sum -> add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
                 }
             }
         } finally {
@@ -78,7 +78,7 @@ final class Expansion {
         return Arithmetic.evaluate(text, shell.parameters);
     }
 
-    private void expand(Part.Variable variable, boolean splits) throws IOException, InterruptedException {
+    private void expand(Part.ParameterExpansion variable, boolean splits) throws IOException, InterruptedException {
         String name = variable.name();
         if (variable.operator().isEmpty() && (name.equals("@") || name.equals("*"))) {
             addArguments(name.equals("@"), variable.quoted(), splits);

@@ -34,7 +34,7 @@ final class Expr {
             invocation.print(value + "\n");
             return isTrue(value) ? 0 : 1;
         } catch (ShellException e) {
-            return invocation.fail(Invocation.MISUSED, e.problem());
+            return invocation.fail(Invocation.USAGE_ERROR, e.problem());
         }
     }
 

@@ -18,12 +18,12 @@ final class FilePrograms {
     }
 
     /** Consumes the content of a file. */
-    private interface Use {
+    private interface ContentConsumer {
         void of(String path, InputStream content) throws IOException;
     }
 
     /** Reads the given files, or stdin if there are none. */
-    private static int read(Invocation invocation, List<String> paths, Use use) throws IOException {
+    private static int read(Invocation invocation, List<String> paths, ContentConsumer use) throws IOException {
         int code = 0;
         for (String path : paths.isEmpty() ? List.of("-") : paths) {
             if (path.equals("-")) {
@@ -161,8 +161,8 @@ final class FilePrograms {
     static int tar(Invocation invocation) throws IOException {
         List<String> arguments = invocation.arguments();
         if (arguments.size() < 3 || !arguments.getFirst().matches("-?cf") || !arguments.get(1).equals("-")) {
-            invocation.sandbox().lose();
-            return invocation.fail(Invocation.MISUSED, "simulated containers can only be read from: tar cf - PATH");
+            invocation.sandbox().markUnsupported();
+            return invocation.fail(Invocation.USAGE_ERROR, "simulated containers can only be read from: tar cf - PATH");
         }
         TarWriter archive = new TarWriter(invocation.out(), invocation.sandbox().time.instant());
         int code = 0;
@@ -177,7 +177,7 @@ final class FilePrograms {
                 archive.add(file.getKey().substring(1), file.getValue());
             }
             if (files.isEmpty()) {
-                code = invocation.fail(Invocation.MISUSED, path + ": Cannot stat" + MISSING);
+                code = invocation.fail(Invocation.USAGE_ERROR, path + ": Cannot stat" + MISSING);
             }
         }
         invocation.budget().spend(TarWriter.BLOCK_BYTES);

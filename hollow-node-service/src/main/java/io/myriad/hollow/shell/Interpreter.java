@@ -47,7 +47,7 @@ final class Interpreter {
     /** A call frame: the top level of the shell, or a function call. */
     private static final class Frame {
         /** The previous values of the variables that the function's local variables shadow. */
-        private final Map<String, @Nullable String> hidden = new LinkedHashMap<>();
+        private final Map<String, @Nullable String> shadowed = new LinkedHashMap<>();
         private final Budget.Holding memory;
         /** The memory used by the positional parameters assigned with {@code set}. */
         private long argumentBytes;
@@ -76,12 +76,12 @@ final class Interpreter {
     private Frame frame;
     private int status;
     /** The exit status of the last command substitution. */
-    private int outputStatus;
+    private int substitutionStatus;
 
     private int loops;
     private int calls;
     /** Whether the current command is a condition, so that a failure does not trigger {@code set -e}. */
-    private boolean tested;
+    private boolean inCondition;
 
     Interpreter(Sandbox sandbox, Variables variables, InputStream in, OutputStream out, OutputStream err) {
         this.sandbox = sandbox;
@@ -104,7 +104,7 @@ final class Interpreter {
         copy.directory = directory;
         copy.status = status;
 
-        copy.tested = tested;
+        copy.inCondition = inCondition;
         return copy;
     }
 
@@ -145,11 +145,11 @@ final class Interpreter {
     }
 
     /** Makes a variable local to the current function. */
-    void hide(String variable) {
-        if (!frame.hidden.containsKey(variable)) {
+    void declareLocal(String variable) {
+        if (!frame.shadowed.containsKey(variable)) {
             String value = variables.get(variable);
             frame.memory.add(Variables.bytes(variable, value == null ? "" : value));
-            frame.hidden.put(variable, value);
+            frame.shadowed.put(variable, value);
         }
     }
 
@@ -157,7 +157,7 @@ final class Interpreter {
     String output(Command commands) throws IOException, InterruptedException {
         String text;
         try (Buffer output = new Buffer(budget)) {
-            outputStatus = copy(in, output).subshell(commands);
+            substitutionStatus = copy(in, output).subshell(commands);
             text = output.text();
         }
         int end = text.length();
@@ -191,7 +191,7 @@ final class Interpreter {
 
     /** Reports a syntax error and returns its exit code. */
     int fail(SyntaxException error) throws IOException {
-        sandbox.lose();
+        sandbox.markUnsupported();
         status = fail("syntax error: " + error.getMessage());
         return status;
     }
@@ -200,7 +200,7 @@ final class Interpreter {
     int fail(String message) throws IOException {
         budget.spend(name.length() + message.length());
         err.write(Sandbox.bytes(name + ": " + message + "\n"));
-        return Invocation.MISUSED;
+        return Invocation.USAGE_ERROR;
     }
 
     /** Runs commands as the whole body of this shell, and returns its exit code. */
@@ -251,7 +251,7 @@ final class Interpreter {
             sandbox.leave(levels);
             budget.release(mark);
         }
-        boolean fails = status != 0 && !tested && options.contains(Option.ERREXIT);
+        boolean fails = status != 0 && !inCondition && options.contains(Option.ERREXIT);
         if (fails && (command instanceof Command.Simple || command instanceof Command.Pipeline
                 || command instanceof Command.Subshell)) {
             throw new JumpException(Target.END_OF_SHELL, status);
@@ -264,7 +264,7 @@ final class Interpreter {
             case Command.Simple simple -> simple(simple);
             case Command.Pipeline pipeline -> pipeline(pipeline.commands());
             case Command.Not not -> test(not.command()) == 0 ? 1 : 0;
-            case Command.Either either -> {
+            case Command.AndOr either -> {
                 int first = test(either.first());
                 yield (first == 0) == either.afterSuccess() ? run(either.second()) : first;
             }
@@ -291,12 +291,12 @@ final class Interpreter {
 
     /** Runs a command as a condition, so that its failure does not trigger {@code set -e}. */
     private int test(Command command) throws IOException, InterruptedException {
-        boolean before = tested;
-        tested = true;
+        boolean before = inCondition;
+        inCondition = true;
         try {
             return run(command);
         } finally {
-            tested = before;
+            inCondition = before;
         }
     }
 
@@ -375,7 +375,7 @@ final class Interpreter {
     // ---- programs
 
     private int simple(Command.Simple command) throws IOException, InterruptedException {
-        outputStatus = 0;
+        substitutionStatus = 0;
         List<String> words = Expansion.fields(this, command.words());
         Map<String, String> assigned = new LinkedHashMap<>();
         for (Command.Assignment assignment : command.assignments()) {
@@ -389,7 +389,7 @@ final class Interpreter {
             }
         }
         if (words.isEmpty()) {
-            return outputStatus;
+            return substitutionStatus;
         }
         trace(() -> String.join(" ", words));
         Command.Function function = functions.get(words.getFirst());
@@ -445,7 +445,7 @@ final class Interpreter {
             frame = caller;
             arguments = argumentsBefore;
             ended.memory.close();
-            restore(ended.hidden);
+            restore(ended.shadowed);
         }
     }
 
@@ -456,7 +456,7 @@ final class Interpreter {
         if (program == null) {
             String message = "exec: \"" + path + "\": executable file not found in $PATH. Simulated containers know "
                     + String.join(", ", Programs.names()) + "\n";
-            sandbox.lose();
+            sandbox.markUnsupported();
             budget.spend(message.length());
             err.write(Sandbox.bytes(message));
             return NOT_FOUND;

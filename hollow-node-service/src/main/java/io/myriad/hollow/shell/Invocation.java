@@ -18,7 +18,7 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments,
         Supplier<Map<String, String>> environment,
         String directory, InputStream in, OutputStream out, OutputStream err) {
     /** The exit code for a usage error. */
-    static final int MISUSED = 2;
+    static final int USAGE_ERROR = 2;
 
     Budget budget() {
         return sandbox.budget;
@@ -39,8 +39,8 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments,
 
     /** Fails because of an unsupported option or argument. */
     int unknown(String what) throws IOException {
-        sandbox.lose();
-        return fail(MISUSED, what + " is not known to simulated containers");
+        sandbox.markUnsupported();
+        return fail(USAGE_ERROR, what + " is not known to simulated containers");
     }
 
     String absolute(String path) {

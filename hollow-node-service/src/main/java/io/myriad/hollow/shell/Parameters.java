@@ -27,7 +27,7 @@ record Parameters(Interpreter shell) implements Arithmetic.Names {
             default -> {
                 String value = shell.variables.get(name);
                 if (value == null && (COMPUTED.contains(name) || shell.sandbox.container.hides(name))) {
-                    shell.sandbox.lose();
+                    shell.sandbox.markUnsupported();
                 }
                 yield value;
             }

@@ -20,7 +20,7 @@ final class Printf {
     static int run(Invocation invocation) throws IOException {
         List<String> words = invocation.arguments();
         if (words.isEmpty()) {
-            return invocation.fail(Invocation.MISUSED, "usage: printf format [arg ...]");
+            return invocation.fail(Invocation.USAGE_ERROR, "usage: printf format [arg ...]");
         }
         String format = unescape(words.getFirst());
         Budget budget = invocation.budget();

@@ -9,7 +9,7 @@ import io.myriad.hollow.program.Slot;
 /** The clock of a simulated container's programs, which is either real or virtual. */
 public interface ProgramTime extends InstantSource {
     /** Represents an infinite duration. */
-    Duration FOR_EVER = Duration.ofDays(36_500);
+    Duration FOREVER = Duration.ofDays(36_500);
 
     void sleep(Duration duration) throws InterruptedException;
 

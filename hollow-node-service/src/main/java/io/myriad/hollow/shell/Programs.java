@@ -70,7 +70,7 @@ final class Programs {
     private static int hostname(Invocation invocation) throws IOException {
         ContainerContent container = invocation.sandbox().container;
         if (container.hides(ContainerContent.HOSTNAME)) {
-            invocation.sandbox().lose();
+            invocation.sandbox().markUnsupported();
         }
         return invocation.print(container.hostname() + "\n");
     }
@@ -128,7 +128,7 @@ final class Programs {
             return invocation.fail(1, "invalid time interval");
         }
         invocation.sandbox().time.sleep(interval.group(1) == null
-                ? ProgramTime.FOR_EVER
+                ? ProgramTime.FOREVER
                 : Duration.ofMillis((long) (1_000 * Double.parseDouble(interval.group(1))
                         * SECONDS.getOrDefault(interval.group(2), 1))));
         return 0;

@@ -69,7 +69,7 @@ final class Redirections implements AutoCloseable {
     }
 
     private String badDescriptor(String descriptor) {
-        shell.sandbox.lose();
+        shell.sandbox.markUnsupported();
         return descriptor + ": Bad file descriptor";
     }
 
@@ -112,7 +112,7 @@ final class Redirections implements AutoCloseable {
     public void close() throws IOException {
         if (stay) {
             if (!written.isEmpty()) {
-                shell.sandbox.lose(); // not simulated: the files would have to be up to date after every write
+                shell.sandbox.markUnsupported(); // not simulated: the files would have to be up to date after every write
             }
             return;
         }

@@ -33,7 +33,7 @@ final class Sandbox {
     private final Budget.Holding fileMemory;
     private @Nullable SortedMap<String, byte[]> files;
     private int depth;
-    private boolean lost;
+    private boolean unsupported;
 
     /** @param terminal whether stdin is a TTY */
     Sandbox(ContainerContent container, ProgramTime time, Budget budget, boolean terminal) {
@@ -57,11 +57,11 @@ final class Sandbox {
     }
 
     /** Marks the run as depending on something that is not simulated, so its outcome is unknown. */
-    void lose() {
-        lost = true;
+    void markUnsupported() {
+        unsupported = true;
     }
 
-    boolean isLost() { return lost; }
+    boolean isLost() { return unsupported; }
 
     /**
      * Returns the files by absolute path. Directory paths end with a slash, and may be omitted if the directory has
@@ -109,7 +109,7 @@ final class Sandbox {
      * unknown.
      */
     private void miss(String path) {
-        lost |= !path.startsWith(TEMPORARY) || isMounted(path);
+        unsupported |= !path.startsWith(TEMPORARY) || isMounted(path);
     }
 
     private boolean isMounted(String path) {
@@ -145,7 +145,7 @@ final class Sandbox {
             miss(path);
             throw new ShellException("Directory nonexistent");
         }
-        lost |= isMounted(path); // other containers might read it
+        unsupported |= isMounted(path); // other containers might read it
         budget.spend(content.length);
         put(path, content);
     }
@@ -158,7 +158,7 @@ final class Sandbox {
 
     void makeDirectory(String path) throws IOException {
         checkLength(path);
-        lost |= isMounted(path);
+        unsupported |= isMounted(path);
         put(path + "/", EMPTY);
     }
 

@@ -83,7 +83,7 @@ final class ScriptParser {
                 return first;
             }
             script.skipNewLines();
-            first = new Command.Either(first, afterSuccess, pipeline());
+            first = new Command.AndOr(first, afterSuccess, pipeline());
         }
     }
 

@@ -38,7 +38,7 @@ final class ShellProgram {
             words = words.subList(named ? 2 : 1, words.size());
         }
         if (hasScript && words.isEmpty()) {
-            return invocation.fail(Invocation.MISUSED, "-c requires an argument");
+            return invocation.fail(Invocation.USAGE_ERROR, "-c requires an argument");
         }
         if (words.isEmpty()) {
             return interact(shell, invocation);
@@ -50,7 +50,7 @@ final class ShellProgram {
         }
         byte[] script = invocation.sandbox().load(invocation.absolute(words.getFirst()));
         if (script == null) {
-            return invocation.fail(Invocation.MISUSED, "cannot open " + words.getFirst() + ": No such file");
+            return invocation.fail(Invocation.USAGE_ERROR, "cannot open " + words.getFirst() + ": No such file");
         }
         shell.name = words.getFirst();
         shell.arguments = words.subList(1, words.size());

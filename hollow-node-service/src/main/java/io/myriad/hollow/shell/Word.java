@@ -20,13 +20,13 @@ record Word(List<Part> parts) {
          *
          * @param operator the expansion operator, or empty; {@code length} for <code>${#name}</code>
          */
-        record Variable(String name, String operator, Word argument, boolean quoted) implements Part {}
+        record ParameterExpansion(String name, String operator, Word argument, boolean quoted) implements Part {}
 
         /** A command substitution. */
-        record Output(Command commands, boolean quoted) implements Part {}
+        record CommandSubstitution(Command commands, boolean quoted) implements Part {}
 
         /** An arithmetic expansion. */
-        record Sum(Word expression, boolean quoted) implements Part {}
+        record ArithmeticExpansion(Word expression, boolean quoted) implements Part {}
     }
 
     /** Returns the word's text if it has no quotes or expansions, otherwise empty. */

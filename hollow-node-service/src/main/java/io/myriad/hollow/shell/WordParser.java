@@ -130,7 +130,7 @@ final class WordParser {
         endText();
         script.node(switch (part) {
             case Part.Text literal -> literal.text().length();
-            case Part.Variable variable -> variable.name().length();
+            case Part.ParameterExpansion variable -> variable.name().length();
             default -> 0;
         });
         parts.add(part);
@@ -140,13 +140,13 @@ final class WordParser {
     private void expansion(boolean quoted) {
         script.enter();
         if (script.take("((")) {
-            add(new Part.Sum(document(script.part(script.expression())), quoted));
+            add(new Part.ArithmeticExpansion(document(script.part(script.expression())), quoted));
         } else if (script.take("(")) {
             Command commands = new ScriptParser(script).commands();
             if (!script.take(")")) {
                 throw script.unexpected();
             }
-            add(new Part.Output(commands, quoted));
+            add(new Part.CommandSubstitution(commands, quoted));
         } else if (script.take("{")) {
             add(braces(quoted));
         } else {
@@ -154,7 +154,7 @@ final class WordParser {
             if (name.isEmpty()) {
                 append('$', quoted);
             } else {
-                add(new Part.Variable(name, "", Word.EMPTY, quoted));
+                add(new Part.ParameterExpansion(name, "", Word.EMPTY, quoted));
             }
         }
         script.leave();
@@ -177,7 +177,7 @@ final class WordParser {
             script.next();
             String name = variable(true);
             if (!name.isEmpty() && script.take("}")) {
-                return new Part.Variable(name, "length", Word.EMPTY, quoted);
+                return new Part.ParameterExpansion(name, "length", Word.EMPTY, quoted);
             }
             throw badSubstitution();
         }
@@ -186,13 +186,13 @@ final class WordParser {
             throw badSubstitution();
         }
         if (script.take("}")) {
-            return new Part.Variable(name, "", Word.EMPTY, quoted);
+            return new Part.ParameterExpansion(name, "", Word.EMPTY, quoted);
         }
         for (String operator : OPERATORS) {
             if (script.take(operator)) {
                 // A pattern has its own quoting, even within double quotes.
                 boolean pattern = operator.startsWith("%") || operator.startsWith("#");
-                return new Part.Variable(name, operator, new WordParser(script).argument(quoted && !pattern), quoted);
+                return new Part.ParameterExpansion(name, operator, new WordParser(script).argument(quoted && !pattern), quoted);
             }
         }
         throw badSubstitution();
@@ -217,7 +217,7 @@ final class WordParser {
         if (!part.atEnd()) {
             throw part.unexpected();
         }
-        add(new Part.Output(commands, quoted));
+        add(new Part.CommandSubstitution(commands, quoted));
         script.leave();
     }
 }

@@ -43,7 +43,7 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
     sealed interface Step {}
 
     /** Records an event. */
-    record Tell(boolean warning, String reason, String message) implements Step {}
+    record RecordEvent(boolean warning, String reason, String message) implements Step {}
 
     /** Deletes the object. */
     record Delete() implements Step {}

@@ -190,7 +190,7 @@ public final class StagePlayer implements AutoCloseable {
     private ObjectNode take(Stage.Step step, ObjectKey key, ObjectNode object, ObjectNode now) {
         ApiPath path = ApiPath.of(resource).in(key.namespace()).named(key.name());
         return switch (step) {
-            case Stage.Tell event -> {
+            case Stage.RecordEvent event -> {
                 events.record(new Event(ObjectReference.of("v1", kind, object), null, event.warning(), event.reason(),
                         "", event.message()));
                 yield now;
@@ -215,7 +215,7 @@ public final class StagePlayer implements AutoCloseable {
             @Override
             public List<String> ofPod() {
                 if (taken.isEmpty()) {
-                    taken.add(address(object).isEmpty() ? network.take(node) : address(object));
+                    taken.add(address(object).isEmpty() ? network.allocate(node) : address(object));
                 }
                 return network.withOtherFamily(node, taken.getFirst());
             }

@@ -158,7 +158,7 @@ public final class StageReader {
         JsonNode event = step.path("event");
         if (event.isObject()) {
             KnownFields.require(event, at + ".event", "type", "reason", "message");
-            steps.add(new Stage.Tell(event.path("type").asString("").equals("Warning"),
+            steps.add(new Stage.RecordEvent(event.path("type").asString("").equals("Warning"),
                     event.path("reason").asString(""), event.path("message").asString("")));
         }
     }

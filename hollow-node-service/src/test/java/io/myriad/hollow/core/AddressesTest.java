@@ -37,28 +37,28 @@ class AddressesTest {
         addresses.reserve("10.64.0.1"); // the host's, which is not of this range
         Set<String> taken = new HashSet<>();
         for (int i = 0; i < 252; i++) {
-            assertThat(taken.add(addresses.take())).isTrue();
+            assertThat(taken.add(addresses.allocate())).isTrue();
         }
         assertThat(taken).doesNotContain("10.128.3.0", "10.128.3.1", "10.128.3.7", "10.128.3.255");
-        assertThat(addresses.take()).isEmpty();
+        assertThat(addresses.allocate()).isEmpty();
         addresses.release("10.128.3.9");
-        assertThat(addresses.take()).isEqualTo("10.128.3.9");
+        assertThat(addresses.allocate()).isEqualTo("10.128.3.9");
     }
 
     @Test
     void thereAreAddressesAboveTheMiddle() {
         PodAddresses addresses = new PodAddresses(ranges("241.6.159.0/24"));
-        assertThat(addresses.take()).isEqualTo("241.6.159.2");
+        assertThat(addresses.allocate()).isEqualTo("241.6.159.2");
         addresses.reserve("241.6.159.3");
-        assertThat(addresses.take()).isEqualTo("241.6.159.4");
+        assertThat(addresses.allocate()).isEqualTo("241.6.159.4");
     }
 
     @Test
     void anAddressIsUsedAgainAsLateAsPossible() {
         PodAddresses addresses = new PodAddresses(ranges("10.128.0.0/24"));
-        String first = addresses.take();
+        String first = addresses.allocate();
         addresses.release(first);
-        assertThat(addresses.take()).isNotEqualTo(first);
+        assertThat(addresses.allocate()).isNotEqualTo(first);
     }
 
     @ParameterizedTest

@@ -391,6 +391,6 @@ class PodBehaviorTest {
     @Test
     void ordinaryPodsShareOneBehavior() {
         assertThat(node.pod("a", "'annotations':{'team':'x'}", CONTAINERS, "").spec().behavior())
-                .isSameAs(Behavior.ORDINARY);
+                .isSameAs(Behavior.DEFAULT);
     }
 }

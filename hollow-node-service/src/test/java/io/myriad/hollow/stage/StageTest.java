@@ -98,7 +98,7 @@ class StageTest {
                   - {type: json, root: metadata, template: '[{op: add, path: /labels/x, value: "1"}]'}
                 """);
         assertThat(stage.steps()).hasSize(4);
-        assertThat(stage.steps().getFirst()).isEqualTo(new Stage.Tell(true, "Failed", "gone"));
+        assertThat(stage.steps().getFirst()).isEqualTo(new Stage.RecordEvent(true, "Failed", "gone"));
         assertThat(((Stage.Patch) stage.steps().get(2)).body(pod("", ""), TemplateFunctions.NAMES))
                 .hasToString("[{\"op\":\"add\",\"path\":\"/metadata/labels/x\",\"value\":\"1\"}]");
         assertThat(stage.steps().getLast()).isEqualTo(new Stage.Delete());

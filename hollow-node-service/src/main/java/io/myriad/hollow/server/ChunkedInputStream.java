@@ -6,7 +6,7 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** An input stream over a sequence of chunks. A read returns the available bytes, and blocks only if there are none. */
-abstract class PieceInput extends InputStream {
+abstract class ChunkedInputStream extends InputStream {
     private byte[] piece = new byte[0];
     private int at;
     private boolean ended;
