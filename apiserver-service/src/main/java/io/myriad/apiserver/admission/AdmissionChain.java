@@ -144,7 +144,7 @@ public final class AdmissionChain implements AutoCloseable {
         }
     }
 
-    /** The names of the plugins, in order. */
+    /** Returns the names of the plugins, in order. */
     public List<String> names() {
         return plugins.stream().map(AdmissionPlugin::name).toList();
     }

@@ -15,7 +15,7 @@ import io.myriad.apiserver.authentication.User;
  * throwing a {@link StatusException}. Thread-safe; may read caches.
  */
 public interface AdmissionPlugin {
-    /** The operation on the object. */
+    /** The operation of an admission request. */
     enum Operation {
         CREATE, UPDATE, DELETE, CONNECT
     }
@@ -48,7 +48,7 @@ public interface AdmissionPlugin {
         }
     }
 
-    /** The name of the plugin in {@code --enable-admission-plugins}. */
+    /** Returns the name of the plugin in {@code --enable-admission-plugins}. */
     String name();
 
     /** Returns the operations that the plugin handles. It is neither called nor measured for others. */

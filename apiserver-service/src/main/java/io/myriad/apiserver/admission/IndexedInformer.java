@@ -83,7 +83,7 @@ public final class IndexedInformer<T> implements AutoCloseable {
     }
 
     /**
-     * The values of the objects with an index value, in no particular order.
+     * Returns the values of the objects with an index value, in no particular order.
      *
      * @param value usually a namespace; see the constructor
      * @throws StatusException 500 if the informer does not sync in time

@@ -32,7 +32,7 @@ public record ExtensionApi(String group, String version, Endpoint.Service server
                 spec.path("versionPriority").intValue(0));
     }
 
-    /** The name of the APIService. */
+    /** Returns the name of the APIService. */
     public String name() {
         return version + "." + group;
     }

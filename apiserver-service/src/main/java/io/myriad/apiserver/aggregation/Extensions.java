@@ -21,7 +21,7 @@ public record Extensions(long generation, List<Extension> all) {
         all = all.stream().sorted(BY_PRIORITY).toList();
     }
 
-    /** The extension API of a group version, or null. */
+    /** Returns the extension API of a group version, or null. */
     public @Nullable Extension find(String group, String version) {
         for (Extension extension : all) {
             if (extension.api().group().equals(group) && extension.api().version().equals(version)) {

@@ -39,7 +39,7 @@ public final class LocalApiServices implements AutoCloseable {
 
     /** The group versions served by CustomResourceDefinitions. */
     public interface Definitions {
-        /** The group versions that this server serves now, such as {@code example.com/v1}. */
+        /** Returns the group versions that this server serves now, such as {@code example.com/v1}. */
         Set<String> served();
 
         /**

@@ -55,14 +55,14 @@ public final class SimulatedMetrics {
         return extension.api().equals(EXTENSION.api());
     }
 
-    /** The metrics of one object, or null if there are none. */
+    /** Returns the metrics of one object, or null if there are none. */
     public @Nullable ObjectNode get(String resource, String namespace, String name) {
         ObjectNode object = lookup.cached(resource.equals("nodes") ? NODES : PODS, namespace, name);
         ObjectNode metrics = object == null ? null : measure(resource, object);
         return metrics == null ? null : typed(metrics, resource, "Metrics");
     }
 
-    /** The metrics of all objects that a selector matches. */
+    /** Returns the metrics of all objects that a selector matches. */
     public ObjectNode list(String resource, String namespace, LabelSelector selector) {
         ObjectNode list = typed(JsonNodeFactory.instance.objectNode(), resource, "MetricsList");
         list.putObject("metadata");

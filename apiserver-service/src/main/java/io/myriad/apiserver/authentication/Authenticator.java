@@ -21,7 +21,9 @@ public interface Authenticator {
         }
     }
 
-    /** The user, or null when the credentials are not valid (401); {@link User#ANONYMOUS} without credentials. */
+    /**
+     * Returns the user, or null when the credentials are not valid (401); {@link User#ANONYMOUS} without credentials.
+     */
     @Nullable
     User authenticate(Credentials credentials);
 }

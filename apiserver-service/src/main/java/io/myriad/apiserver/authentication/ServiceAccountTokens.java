@@ -175,7 +175,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 "no service account key file matches the service account signing key");
     }
 
-    /** Upstream's key id: the SHA-256 of the key's DER form, base64url without padding. */
+    /** Returns the key ID as upstream computes it: the SHA-256 of the DER encoding, in unpadded base64url. */
     private static String keyId(PublicKey key) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());

@@ -25,13 +25,13 @@ public interface Authorizer {
      */
     record Attributes(User user, String verb, String namespace, String group, String version, String resource,
             String subresource, String name, String path, String fieldSelector) {
-        /** The same request with another verb. */
+        /** Returns a copy of these attributes with another verb. */
         public Attributes withVerb(String other) {
             return new Attributes(user, other, namespace, group, version, resource, subresource, name, path,
                     fieldSelector);
         }
 
-        /** The same request of another user. */
+        /** Returns a copy of these attributes with another user. */
         public Attributes as(User other) {
             return new Attributes(other, verb, namespace, group, version, resource, subresource, name, path,
                     fieldSelector);
@@ -72,6 +72,6 @@ public interface Authorizer {
 
     Decision authorize(Attributes attributes);
 
-    /** The rules that apply to the user in the namespace. */
+    /** Returns the rules that apply to the user in the namespace. */
     List<Rule> rulesFor(User user, String namespace);
 }

@@ -40,7 +40,7 @@ final class RbacPolicy {
     private final Map<Key, Binding> bindings = new ConcurrentHashMap<>();
     private final Map<Subject, Set<Binding>> bySubject = new ConcurrentHashMap<>();
 
-    /** A role or cluster role ({@code namespace} empty) was added or changed. */
+    /** Adds or updates a Role, or a ClusterRole if {@code namespace} is empty. */
     void putRole(String namespace, String name, ObjectNode role) {
         roles.put(new Key(namespace, name), PolicyRule.of(role.path("rules")));
     }
@@ -49,7 +49,7 @@ final class RbacPolicy {
         roles.remove(new Key(namespace, name));
     }
 
-    /** A role binding or cluster role binding ({@code namespace} empty) was added or changed. */
+    /** Adds or updates a RoleBinding, or a ClusterRoleBinding if {@code namespace} is empty. */
     void putBinding(String namespace, String name, ObjectNode object) {
         JsonNode roleRef = object.path("roleRef");
         List<Subject> subjects = object.path("subjects").valueStream()

@@ -29,7 +29,7 @@ public final class ConnectionBalance implements AutoCloseable {
     /** The TTL of a server's key, which expires after two missed rounds. */
     private static final long EXPIRY_SECONDS = 30;
 
-    /** The connections of this server. */
+    /** The client connections of this server. */
     public interface Connections {
         int count();
 

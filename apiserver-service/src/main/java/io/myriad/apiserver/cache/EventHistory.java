@@ -179,7 +179,7 @@ final class EventHistory {
         return current.at(from) == null ? from : sequence;
     }
 
-    /** The oldest revision that a watch may start from. */
+    /** Returns the oldest revision that a watch may start from. */
     long oldestRevision() {
         return evictedRevision;
     }

@@ -22,7 +22,7 @@ record Filling(Duration deferral, int pastRevisions) {
      */
     private static final Filling LEASES = new Filling(Duration.ZERO, 10_000);
 
-    /** @param groupResource such as {@code deployments.apps} */
+    /** Returns the policy for a group resource, such as {@code deployments.apps}. */
     static Filling of(String groupResource) {
         return switch (groupResource) {
             case "events" -> EVENTS;

@@ -50,7 +50,7 @@ final class Indexes {
     private static final long BUILD_WAIT_MILLIS = 3_000;
     private static final long NOTHING_SETTLED = -1;
 
-    /** A field or a label key. */
+    /** Identifies an index by field name or label key. */
     private record Key(boolean label, String name) {}
 
     /** @param values the values of which an object must have one; null for any value */

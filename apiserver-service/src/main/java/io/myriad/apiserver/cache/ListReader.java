@@ -27,7 +27,7 @@ final class ListReader {
         this.core = core;
     }
 
-    /** All objects of a state that a filter selects, in key order. */
+    /** Returns all objects of a snapshot that match a filter, in key order. */
     List<CachedObject> select(CacheState state, SelectionFilter filter) {
         return select(state, filter, namespaceStart(filter), namespaceEnd(state, filter), 0);
     }
@@ -59,7 +59,7 @@ final class ListReader {
         }
         List<CachedObject> items = found.subList(0, (int) limit);
         String last = KeyOrder.key(items.getLast().namespace(), items.getLast().name());
-        // As upstream, a full page is continued if any object follows, whether or not it is selected.
+        // As upstream, a full page gets a continue token if any object follows, even one that does not match.
         if (state.tree().rank(last) + 1 >= end) {
             return new ListResult(view.revision(), items, "", null);
         }

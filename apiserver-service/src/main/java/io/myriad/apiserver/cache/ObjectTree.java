@@ -36,7 +36,7 @@ final class ObjectTree {
         /** Returns the number of objects in this subtree. */
         int size();
 
-        /** The number of elements in the node's array. */
+        /** Returns the number of elements in the node's array. */
         int width();
 
         CachedObject first();
@@ -179,7 +179,7 @@ final class ObjectTree {
         return new Range(this, from, to);
     }
 
-    /** All objects in key order. */
+    /** Returns all objects in key order. */
     List<CachedObject> list() {
         return list(0, size());
     }

@@ -68,7 +68,7 @@ final class Topic {
         return batchSize == 1;
     }
 
-    /** Drops the batch's events. */
+    /** Discards the events of the unpublished batch. */
     void discard() {
         batchSize = 0;
     }

@@ -18,7 +18,7 @@ import io.myriad.apiserver.storage.CachedObject;
 final class ValueIndex {
     private final Function<CachedObject, @Nullable String> valueOf;
     private final ConcurrentHashMap<String, PostingList> postings = new ConcurrentHashMap<>();
-    /** The sets while they are being built; null afterwards. */
+    /** The mutable posting lists while the index is being built; null afterwards. */
     private @Nullable Map<String, RoaringBitmap> building = new HashMap<>();
 
     /** @param valueOf extracts the indexed value from an object; returns null if the object has none */

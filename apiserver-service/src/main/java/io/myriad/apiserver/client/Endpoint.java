@@ -32,7 +32,7 @@ public sealed interface Endpoint {
         }
     }
 
-    /** @param client a {@code clientConfig} */
+    /** Parses a webhook's {@code clientConfig}. */
     static Endpoint of(JsonNode client) {
         String authorities = client.path("caBundle").asString("");
         JsonNode service = client.path("service");

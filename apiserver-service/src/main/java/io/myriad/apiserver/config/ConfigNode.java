@@ -23,7 +23,7 @@ public final class ConfigNode {
         this.path = path;
     }
 
-    /** The root of a document. */
+    /** Returns the root of a document. */
     public static ConfigNode of(JsonNode document) {
         return new ConfigNode(document, "");
     }
@@ -90,25 +90,25 @@ public final class ConfigNode {
         return !value.isMissingNode() && !value.isNull();
     }
 
-    /** The string; empty when absent. */
+    /** Reads this value as a string; empty if it is absent. */
     public String text() {
         require(!isSet() || value.isString(), "must be a string");
         return value.stringValue("");
     }
 
-    /** The string, which must not be empty. */
+    /** Reads this value as a non-empty string. */
     public String requiredText() {
         require(!text().isEmpty(), "is required");
         return text();
     }
 
-    /** The boolean; false when absent. */
+    /** Reads this value as a boolean; false if it is absent. */
     public boolean flag() {
         require(!isSet() || value.isBoolean(), "must be true or false");
         return value.booleanValue(false);
     }
 
-    /** The elements of a list; none when absent. */
+    /** Reads this value as a list; empty if it is absent. */
     public List<ConfigNode> items() {
         require(!isSet() || value.isArray(), "must be a list");
         List<ConfigNode> items = new ArrayList<>(value.size());
@@ -118,14 +118,14 @@ public final class ConfigNode {
         return items;
     }
 
-    /** The elements of a list, which must not be empty. */
+    /** Reads this value as a non-empty list. */
     public List<ConfigNode> requiredItems() {
         List<ConfigNode> items = items();
         require(!items.isEmpty(), "at least one is required");
         return items;
     }
 
-    /** The strings of a list. */
+    /** Reads this value as a list of strings. */
     public List<String> texts() {
         return items().stream().map(ConfigNode::text).toList();
     }

@@ -50,7 +50,7 @@ final class SelectableFieldRules {
         }
     }
 
-    /** The schema of the field that a path such as {@code .spec.name} leads to, or null. */
+    /** Returns the schema of the field that a path such as {@code .spec.name} leads to, or null. */
     static @Nullable Structural find(Structural schema, String path) {
         if (!path.startsWith(".")) {
             return null;

@@ -12,7 +12,7 @@ final class VersionOrder {
 
     private VersionOrder() {}
 
-    /** Negative when {@code one} is preferred to {@code other}. */
+    /** Compares API versions; negative if {@code one} has the higher priority. */
     static int compare(String one, String other) {
         Matcher first = VERSION.matcher(one);
         Matcher second = VERSION.matcher(other);

@@ -148,7 +148,7 @@ public final class DiscoveryDocuments {
         }
     }
 
-    /** The first eight bytes of the SHA-256 over group, version and kind. */
+    /** Returns the {@code storageVersionHash}: the first eight bytes of the SHA-256 of group, version and kind. */
     static String storageVersionHash(GroupVersionKind kind) {
         byte[] digest = sha256((kind.group() + "/" + kind.version() + "/" + kind.kind())
                 .getBytes(StandardCharsets.UTF_8));

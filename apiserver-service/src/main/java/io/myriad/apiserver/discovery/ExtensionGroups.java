@@ -55,7 +55,7 @@ final class ExtensionGroups {
         return List.copyOf(groups.values());
     }
 
-    /** The APIResourceList of a group version. */
+    /** Returns the APIResourceList of a group version. */
     static ObjectNode resources(Extension extension) {
         ObjectNode document = JsonNodeFactory.instance.objectNode().put("kind", "APIResourceList")
                 .put("apiVersion", "v1")

@@ -94,12 +94,12 @@ public final class Flow {
         return level;
     }
 
-    /** The UID of the FlowSchema, empty if it is not stored. */
+    /** Returns the UID of the FlowSchema, empty if it is not stored. */
     public String schemaUid() {
         return schema.uid();
     }
 
-    /** The UID of the PriorityLevelConfiguration, empty if it is not stored. */
+    /** Returns the UID of the PriorityLevelConfiguration, empty if it is not stored. */
     public String levelUid() {
         return level.configuration.uid();
     }
@@ -144,7 +144,7 @@ public final class Flow {
         for (int i = 0; i < text.length(); i++) {
             hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
         }
-        // The finalizer of SplitMix64.
+        // Mix the bits with the finalizer of SplitMix64.
         hash = (hash ^ hash >>> 30) * 0xbf58476d1ce4e5b9L;
         hash = (hash ^ hash >>> 27) * 0x94d049bb133111ebL;
         return hash ^ hash >>> 31;

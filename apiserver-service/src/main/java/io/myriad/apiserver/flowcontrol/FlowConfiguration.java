@@ -36,7 +36,7 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
     private static final List<String> ANY = List.of("*");
     private static final List<String> READING = List.of("get", "list", "watch");
 
-    /** The configuration of a cluster with these objects. Schemas without a priority level have no effect. */
+    /** Returns the configuration of a cluster with these objects. Schemas without a priority level have no effect. */
     static FlowConfiguration of(Collection<ObjectNode> schemas, Collection<ObjectNode> levels) {
         List<PriorityLevelConfiguration> allLevels = read("prioritylevelconfigurations", levels,
                 PriorityLevelConfiguration::of);
@@ -63,7 +63,7 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
         return object.path("metadata").path("name").asString("");
     }
 
-    /** The configuration of a new cluster. */
+    /** Returns the configuration of a new cluster. */
     public static FlowConfiguration ofNewCluster() {
         Map<Boolean, List<ObjectNode>> objects = Bootstrap.objects(GROUP).stream()
                 .collect(Collectors.partitioningBy(object -> object.path("kind").asString("").equals("FlowSchema")));

@@ -44,7 +44,7 @@ public final class FlowControl {
         configure(configuration);
     }
 
-    /** The flow schema that a request belongs to, and its priority level. */
+    /** Returns the flow schema that a request belongs to, and its priority level. */
     public Flow classify(Attributes request) {
         List<Flow> all = flows;
         int last = all.size() - 1;

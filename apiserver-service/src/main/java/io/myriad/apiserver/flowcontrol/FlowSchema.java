@@ -28,18 +28,18 @@ record FlowSchema(String name, String uid, int precedence, String level, Disting
 
     /** The flow distinguisher method. */
     enum DistinguisherMethod {
-        /** All requests are one flow. */
+        /** All requests of the schema form a single flow. */
         ONE,
-        /** Each user has a flow. */
+        /** One flow per user. */
         BY_USER,
-        /** Each namespace has a flow. */
+        /** One flow per namespace. */
         BY_NAMESPACE
     }
 
     /** Matches a request if one of the subjects and one of the resource or non-resource rules match. */
     record Rule(List<Subject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {}
 
-    /** How the name of a subject is compared. */
+    /** The subject kind, which determines how its name is matched. */
     private enum Kind {
         USER, GROUP, SERVICE_ACCOUNTS_OF_NAMESPACE
     }

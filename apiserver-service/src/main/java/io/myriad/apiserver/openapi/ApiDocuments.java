@@ -88,7 +88,7 @@ public final class ApiDocuments {
         return new OpenApi(schema, names, version, described);
     }
 
-    /** The index of v3 documents. */
+    /** Returns the index of v3 documents. */
     public Document index() {
         Custom now = custom();
         if (now.byPath().isEmpty()) {

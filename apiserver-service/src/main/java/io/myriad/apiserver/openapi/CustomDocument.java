@@ -53,7 +53,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         CustomOperations.add(resource, table);
     }
 
-    /** The schema of the resource's objects, or of their lists. */
+    /** Returns the schema of the resource's objects, or of their lists. */
     ObjectNode definition(String name, SchemaWriter.Dialect dialect, SchemaWriter writer) {
         ObjectNode result;
         GroupVersionKind kind = resource.kind();

@@ -91,7 +91,7 @@ public final class OpenApi {
         kindsOfTypes.computeIfAbsent(type.name(), ignored -> new ArrayList<>()).add(kind);
     }
 
-    /** The index of v3 documents: {@code {"paths": {"api/v1": {"serverRelativeURL": ...}}}}. */
+    /** Returns the index of v3 documents: {@code {"paths": {"api/v1": {"serverRelativeURL": ...}}}}. */
     public Document index() {
         return documents.computeIfAbsent("", ignored -> {
             ObjectNode index = JsonNodeFactory.instance.objectNode();

@@ -53,7 +53,7 @@ final class SchemaWriter {
         this.custom = custom;
     }
 
-    /** A reference to a type, whose definition will be part of the result. */
+    /** Returns a reference to a type, whose definition will be part of the result. */
     ObjectNode reference(ObjectType type) {
         if (!written.containsKey(type.name())) {
             written.put(type.name(), JsonNodeFactory.instance.objectNode());
@@ -139,7 +139,7 @@ final class SchemaWriter {
         }
     }
 
-    /** The schema of {@code apiVersion} or {@code kind}. */
+    /** Returns the schema of {@code apiVersion} or {@code kind}. */
     ObjectNode typeMeta(String name) {
         return described(JsonNodeFactory.instance.objectNode().put("type", "string"), descriptions.ofAllKinds(name));
     }
@@ -148,7 +148,7 @@ final class SchemaWriter {
         return sentence.isEmpty() ? schema : schema.put("description", sentence);
     }
 
-    /** The field {@code metadata} of custom resources. */
+    /** Returns the field {@code metadata} of custom resources. */
     ObjectNode metadata(ObjectType type) {
         return described(extensible(reference(type)), descriptions.ofAllKinds("metadata"));
     }

@@ -18,7 +18,7 @@ public record Backend(InetSocketAddress address, String host, @Nullable SSLConte
     /** The connection timeout of backends other than kubelets, which have a flag for it. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Host and port as in a URL. */
+    /** Returns the URL authority: the host and, unless it is the default, the port. */
     public String authority() {
         String name = host.contains(":") ? "[" + host + "]" : host;
         return address.getPort() == (tls == null ? 80 : 443) ? name : name + ":" + address.getPort();

@@ -17,7 +17,7 @@ public final class BackendClient implements AutoCloseable {
 
     private record Idle(BackendConnection connection, long sinceNanos) {}
 
-    /** The most recently used connection is first. */
+    /** The idle connections, most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
     private boolean closed;
 

@@ -28,17 +28,17 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
         this(method, target, headers, () -> null, 0, Duration.ZERO);
     }
 
-    /** This request with a body that is in memory. */
+    /** Returns this request with a body that is in memory. */
     public BackendRequest withBody(byte[] whole) {
         return withBody(new ArrayDeque<>(List.of(whole))::poll, whole.length);
     }
 
-    /** This request with a streamed body. */
+    /** Returns this request with a streamed body. */
     public BackendRequest withBody(Body pieces, long bytes) {
         return new BackendRequest(method, target, headers, pieces, bytes, readTimeout);
     }
 
-    /** This request with a read timeout. */
+    /** Returns this request with a read timeout. */
     public BackendRequest withReadTimeout(Duration timeout) {
         return new BackendRequest(method, target, headers, body, length, timeout);
     }

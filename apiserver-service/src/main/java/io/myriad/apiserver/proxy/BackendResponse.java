@@ -93,7 +93,9 @@ public final class BackendResponse {
         }
     }
 
-    /** The body, or after a switch of protocols everything that the backend sends. A truncated body is an error. */
+    /**
+     * Returns the body, or after a switch of protocols everything that the backend sends. A truncated body is an error.
+     */
     public InputStream body() {
         return new InputStream() {
             @Override

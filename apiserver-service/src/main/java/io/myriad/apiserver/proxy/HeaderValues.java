@@ -14,7 +14,7 @@ public final class HeaderValues {
         return new String(bytes(value), StandardCharsets.UTF_8);
     }
 
-    /** The bytes that were received. In-process clients pass text, which is encoded here. */
+    /** Returns the bytes that were received. In-process clients pass text, which is encoded here. */
     static byte[] bytes(String value) {
         boolean text = value.chars().anyMatch(c -> c > 0xff);
         return value.getBytes(text ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);

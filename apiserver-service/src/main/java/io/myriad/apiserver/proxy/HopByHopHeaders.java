@@ -16,12 +16,12 @@ public final class HopByHopHeaders {
     private static final Set<String> ALWAYS = Set.of("connection", "content-length", "expect", "host",
             "http2-settings", "keep-alive", "proxy-authenticate", "proxy-authorization", "proxy-connection", "te",
             "trailer", "transfer-encoding", "upgrade");
-    /** Netty adds such headers to HTTP/2 requests, and reads them from responses. */
+    /** The prefix of Netty's internal HTTP/2 headers, which it adds to requests and reads from responses. */
     private static final String HTTP2_PREFIX = "x-http2-";
 
     private HopByHopHeaders() {}
 
-    /** A copy without hop-by-hop headers, including those that {@code Connection} names. */
+    /** Returns a copy without hop-by-hop headers, including those that {@code Connection} names. */
     public static HttpHeaders without(HttpHeaders headers) {
         Set<String> named = new HashSet<>();
         for (String value : headers.getAll("Connection")) {

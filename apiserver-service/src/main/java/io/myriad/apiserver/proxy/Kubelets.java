@@ -41,7 +41,7 @@ public final class Kubelets {
      * @param webSockets false if newer protocols over WebSockets have to be translated to SPDY
      */
     public record Kubelet(String node, Backend backend, boolean webSockets) {
-        /** The route of a request to this kubelet. */
+        /** Returns the route of a request to this kubelet. */
         public Route route(RequestTarget target) {
             return new Route(backend, target, new DefaultHttpHeaders().set(NODE_HEADER, node));
         }

@@ -50,7 +50,7 @@ public final class PodRoutes {
         this.random = random;
     }
 
-    /** The route to a pod; without a port, to the first one that its containers declare. */
+    /** Returns the route to a pod; without a port, to the first one that its containers declare. */
     public Route pod(String namespace, ProxyName asked, RequestTarget target) {
         ObjectNode pod = lookup.current(PODS, namespace, asked.name());
         if (pod == null) {
@@ -69,7 +69,7 @@ public final class PodRoutes {
         return route(found, asked.secure(), target);
     }
 
-    /** The route to one of a Service's ready pods. */
+    /** Returns the route to one of a Service's ready pods. */
     public Route service(String namespace, ProxyName asked, RequestTarget target) {
         String portName = portName(namespace, asked);
         List<PodPort> ready = new ArrayList<>();

@@ -33,7 +33,7 @@ public record ProxyName(boolean secure, String name, String port) {
         return parsed;
     }
 
-    /** The port as a number; 0 when it is empty, a name, or out of range. */
+    /** Returns the port as a number; 0 when it is empty, a name, or out of range. */
     int portNumber() {
         int number = port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
         return isPort(number) ? number : 0;

@@ -33,7 +33,7 @@ public final class RequestTarget {
         this.query = query;
     }
 
-    /** The target of a request line. Characters that a URL must not contain are escaped. */
+    /** Parses the target of a request line, escaping characters that a URL must not contain. */
     public static RequestTarget parse(String sent) {
         String encoded = escape(HeaderValues.bytes(sent), IN_TARGET);
         int question = encoded.indexOf('?');
@@ -42,7 +42,7 @@ public final class RequestTarget {
                 question < 0 ? "" : encoded.substring(question));
     }
 
-    /** A path of these segments, which are not encoded yet. */
+    /** Builds a target from unencoded path segments. */
     public static RequestTarget of(String... segments) {
         StringBuilder path = new StringBuilder();
         for (String segment : segments) {
@@ -68,24 +68,27 @@ public final class RequestTarget {
         return escaped.toString();
     }
 
-    /** This path with a query of these names and values, which are not encoded yet. */
+    /** Returns this path with a query of these names and values, which are not encoded yet. */
     public RequestTarget withQuery(List<Map.Entry<String, String>> parameters) {
         StringJoiner joined = new StringJoiner("&", "?", "").setEmptyValue("");
         parameters.forEach(one -> joined.add(escape(one.getKey()) + "=" + escape(one.getValue())));
         return new RequestTarget(path, joined.toString());
     }
 
-    /** This path with the query of another target. */
+    /** Returns this path with the query of another target. */
     public RequestTarget withQueryOf(RequestTarget other) {
         return new RequestTarget(path, other.query);
     }
 
-    /** This path, followed by the path and query of another target. */
+    /** Returns this path, followed by the path and query of another target. */
     public RequestTarget append(RequestTarget other) {
         return new RequestTarget(path + other.path, other.query);
     }
 
-    /** The first segments of the path. Segments are counted as in the decoded path, which is what was authorized. */
+    /**
+     * Returns the first segments of the path. Segments are counted as in the decoded path, which is what was
+     * authorized.
+     */
     public String prefix(int segments) {
         int at = 0;
         while (separatorLength(at) > 0) {
@@ -126,18 +129,18 @@ public final class RequestTarget {
         return new RequestTarget("/" + String.join("/", kept) + (directory ? "/" : ""), query);
     }
 
-    /** 1 for the segment {@code .}, 2 for {@code ..}, and 0 for any other. */
+    /** Returns 1 for the segment {@code .}, 2 for {@code ..}, and 0 for any other. */
     private static int dots(String segment) {
         String decoded = DOT.matcher(segment).replaceAll(".");
         return decoded.equals(".") || decoded.equals("..") ? decoded.length() : 0;
     }
 
-    /** The encoded path. */
+    /** Returns the encoded path. */
     public String path() {
         return path;
     }
 
-    /** The encoded query with its question mark, or empty. */
+    /** Returns the encoded query with its question mark, or empty. */
     public String query() {
         return query;
     }

@@ -28,14 +28,14 @@ public final class SpdyCommand extends OutputStream {
     private static final List<String> STREAMS = List.of("stdin", "stdout", "stderr", "error", "resize");
     private static final int STDIN = 0;
     private static final int RESIZE = 4;
-    /** The first byte of a message that closes the channel in its second byte. */
+    /** The marker byte of a close message, whose second byte is the channel to close. */
     private static final int CLOSE = 255;
 
     private final OutputStream kubelet;
     private final BlockingCodec encoder = new BlockingCodec(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
-    /** The open channels from the client. */
+    /** The open channels from the client to the kubelet. */
     private final Set<Integer> inputs = new TreeSet<>();
-    /** The open channels from the kubelet. */
+    /** The open channels from the kubelet to the client. */
     private final Set<Integer> outputs = new TreeSet<>();
     private boolean closed;
 

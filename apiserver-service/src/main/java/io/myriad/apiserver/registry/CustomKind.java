@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the registry needs to know about a version of a custom resource in addition to its strategy. Immutable and
+ * The CRD-specific behavior of one version of a custom resource, in addition to its strategy. Immutable and
  * thread-safe.
  */
 public interface CustomKind {

@@ -20,7 +20,7 @@ final class GarbagePolicy {
 
     private GarbagePolicy() {}
 
-    /** The finalizers of an object that is deleted with these options. */
+    /** Returns the finalizers of an object that is deleted with these options. */
     static List<String> finalizers(String groupResource, List<String> current, DeleteOptions options) {
         if (WITHOUT_DEPENDENTS.contains(groupResource)) {
             return without(current);

@@ -62,12 +62,12 @@ public final class ObjectForm {
         return conversion != null && conversion.blocks();
     }
 
-    /** The version in which objects are stored. */
+    /** Returns the version in which objects are stored. */
     public GroupVersionKind storedKind() {
         return storedKind;
     }
 
-    /** The version in which objects are served. */
+    /** Returns the version in which objects are served. */
     public GroupVersionKind servedKind() {
         return servedKind;
     }

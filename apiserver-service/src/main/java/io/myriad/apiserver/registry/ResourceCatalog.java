@@ -39,7 +39,7 @@ public final class ResourceCatalog {
      */
     public record State(List<Group> groups, Map<GroupVersionResource, ServedResource> served,
             Map<GroupVersionResource, Resource> virtual, long generation) {
-        /** The stored resource, or null. */
+        /** Returns the served resource with storage, or null. */
         public @Nullable ServedResource served(GroupVersionResource name) {
             return served.get(name);
         }
@@ -56,7 +56,7 @@ public final class ResourceCatalog {
             return group(group) instanceof Group found && found.versions().containsKey(version);
         }
 
-        /** The group, or null. */
+        /** Returns the API group with this name, or null. */
         public @Nullable Group group(String name) {
             for (Group group : groups) {
                 if (group.name().equals(name)) {

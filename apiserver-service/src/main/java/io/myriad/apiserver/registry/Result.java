@@ -11,7 +11,7 @@ import io.myriad.apiserver.storage.ObjectStorage;
 
 /** The result of an operation, before it is encoded. */
 public sealed interface Result {
-    /** The HTTP status code. */
+    /** Returns the HTTP status code of the response. */
     int code();
 
     /** A stored object. */

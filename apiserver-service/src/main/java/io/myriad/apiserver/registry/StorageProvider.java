@@ -19,7 +19,7 @@ public interface StorageProvider {
      */
     record Stored(ObjectStorage storage, GroupVersionKind storedKind, StoredKind.Encoding encoding) {}
 
-    /** The storage of a built-in resource, or null for one whose objects are not stored, such as a review. */
+    /** Returns the storage of a built-in resource, or null for one whose objects are not stored, such as a review. */
     @Nullable
     Stored builtin(Resource resource, Strategy strategy);
 }

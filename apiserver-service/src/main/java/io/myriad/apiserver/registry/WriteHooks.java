@@ -12,12 +12,12 @@ import io.myriad.api.FieldError;
  * StatusException.
  */
 public interface WriteHooks {
-    /** No side effects. */
+    /** The hooks of a kind without side effects. */
     WriteHooks NONE = new WriteHooks() {};
 
     /** Confirms or releases what {@link #beforeWrite} allocated, once the outcome of the write is known. */
     interface Outcome {
-        /** Nothing to do. */
+        /** The outcome of a hook that allocated nothing. */
         Outcome NOTHING = stored -> {};
 
         /** @param stored whether the object was stored */

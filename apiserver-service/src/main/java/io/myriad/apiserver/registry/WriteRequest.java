@@ -23,20 +23,20 @@ import io.myriad.apiserver.authentication.User;
  */
 public record WriteRequest(User user, String verb, String namespace, String name, String subresource,
         String manager, boolean dryRun, FieldValidation fieldValidation, WarningRecorder warnings) {
-    /** The admission attributes for creating an object that is not stored. */
+    /** Returns the admission attributes for creating an object that is not stored. */
     public AdmissionPlugin.Attributes creating(GroupVersionResource resource, GroupVersionKind kind,
             ObjectNode object) {
         return new AdmissionPlugin.Attributes(AdmissionPlugin.Operation.CREATE, resource, kind, subresource, namespace,
                 name, user, object, null, dryRun, warnings);
     }
 
-    /** The same request for another object. */
+    /** Returns a copy of this request for another namespace and name. */
     public WriteRequest named(String newNamespace, String newName) {
         return new WriteRequest(user, verb, newNamespace, newName, subresource, manager, dryRun, fieldValidation,
                 warnings);
     }
 
-    /** The same request, as a dry run or not. */
+    /** Returns a copy of this request with the given dry-run flag. */
     public WriteRequest withDryRun(boolean only) {
         return new WriteRequest(user, verb, namespace, name, subresource, manager, only, fieldValidation, warnings);
     }

@@ -69,7 +69,7 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
         }
     }
 
-    /** A connection without TLS and with the default timeout. */
+    /** Returns a connection without TLS and with the default timeout. */
     public static EtcdConnection plain(URI... endpoints) {
         return new EtcdConnection(List.of(endpoints), null, null, null, DEFAULT_REQUEST_TIMEOUT_MILLIS);
     }

@@ -16,12 +16,12 @@ public interface Indexer {
     }
 
     /**
-     * The fields that field selectors of this kind may name, {@code metadata.name} and {@code metadata.namespace}
-     * included.
+     * Returns the fields that field selectors of this kind may name, {@code metadata.name} and
+     * {@code metadata.namespace} included.
      */
     Iterable<String> selectableFields();
 
-    /** The field's value as field selectors compare it; empty where it is not set. */
+    /** Returns the field's value as field selectors compare it; empty where it is not set. */
     default String field(CachedObject object, String field) {
         return switch (field) {
             case NAME -> object.name();
@@ -40,11 +40,11 @@ public interface Indexer {
 
     void labels(CachedObject object, LabelVisitor visitor);
 
-    /** The value of one label, or null. */
+    /** Returns the value of one label, or null. */
     @Nullable
     String label(CachedObject object, String key);
 
-    /** The same object with {@code metadata.resourceVersion} set to {@code resourceVersion}, as a new array. */
+    /** Returns a copy of the encoded object with {@code metadata.resourceVersion} set. */
     default byte[] withResourceVersion(byte[] stored, long resourceVersion) {
         return withResourceVersion(stored, 0, stored.length, resourceVersion);
     }

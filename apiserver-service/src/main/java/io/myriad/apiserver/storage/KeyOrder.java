@@ -65,7 +65,8 @@ public final class KeyOrder {
     }
 
     /**
-     * The key of an object without its resource's prefix: {@code namespace/name}, or {@code name} without a namespace.
+     * Returns the key of an object without its resource's prefix: {@code namespace/name}, or {@code name} without a
+     * namespace.
      */
     public static String key(String namespace, String name) {
         return namespace.isEmpty() ? name : namespace + "/" + name;

@@ -99,7 +99,7 @@ public interface KeyValueStore extends AutoCloseable {
         }
     }
 
-    /** The current value of a key, or null. Linearizable. */
+    /** Returns the current value of a key, or null. Linearizable. */
     @Nullable
     KeyValue get(String key);
 
@@ -152,7 +152,7 @@ public interface KeyValueStore extends AutoCloseable {
         return false;
     }
 
-    /** The current revision, read from a quorum after this call began. Concurrent callers share a request. */
+    /** Returns the current revision, read from a quorum after this call began. Concurrent callers share a request. */
     Revisions revisions();
 
     /**

@@ -18,11 +18,11 @@ import io.myriad.api.StatusException;
 public interface ObjectStorage {
     /** How to match the resource version of a list request ({@code resourceVersionMatch}). */
     enum VersionMatch {
-        /** Not specified. */
+        /** No {@code resourceVersionMatch} was specified. */
         UNSET,
-        /** At least as new as the resource version. */
+        /** The result is at least as new as the requested resource version. */
         NOT_OLDER_THAN,
-        /** Exactly at the resource version. */
+        /** The result is at exactly the requested resource version. */
         EXACT
     }
 
@@ -114,7 +114,7 @@ public interface ObjectStorage {
     /** Deletes the stored value of an object only if it is corrupt. */
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun);
 
-    /** The current resource version, read from a quorum of the store. */
+    /** Returns the current resource version, read from a quorum of the store. */
     long currentResourceVersion();
 
     /**

@@ -95,7 +95,7 @@ public final class StorageStatus {
                 "insufficient storage: " + why, null));
     }
 
-    /** 504: the store has not answered in time; a write may or may not have happened. */
+    /** 504: the store did not respond in time; a write may or may not have happened. */
     public static StatusException timeout(String operation, long afterMillis) {
         return new StatusException(new Status(StatusReason.TIMEOUT.code(), StatusReason.TIMEOUT,
                 "store request " + operation + " timed out after " + afterMillis + " ms",

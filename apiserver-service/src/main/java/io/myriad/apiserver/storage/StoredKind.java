@@ -16,7 +16,7 @@ import io.myriad.api.GroupVersionKind;
 public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kind, Encoding encoding) {
     /** The storage encoding of objects. */
     public enum Encoding {
-        /** A protobuf message in its envelope. */
+        /** A protobuf message in a {@code runtime.Unknown} envelope. */
         PROTOBUF,
         /** JSON text. */
         JSON
@@ -25,7 +25,7 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
     /** The namespace and the name in a key; an empty namespace for cluster-scoped objects. */
     public record Place(String namespace, String name) {}
 
-    /** The key of an object. */
+    /** Returns the key of an object. */
     public String key(String namespace, String name) {
         return namespaced ? prefix + namespace + "/" + name : prefix + name;
     }

@@ -26,7 +26,7 @@ public interface WatchCursor extends AutoCloseable {
     record Event(EventType type, @Nullable CachedObject object, long resourceVersion, boolean initialEventsEnd,
             @Nullable Status status) {}
 
-    /** The next event, or null when there is none yet. After an ERROR event there is nothing more. */
+    /** Returns the next event, or null when there is none yet. After an ERROR event there is nothing more. */
     @Nullable
     Event poll();
 

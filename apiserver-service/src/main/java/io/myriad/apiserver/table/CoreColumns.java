@@ -121,7 +121,7 @@ final class CoreColumns {
         return healthy == null ? "" : healthy.at(field).text();
     }
 
-    /** The columns of Events in both API groups, which use different names for the same fields. */
+    /** Returns the columns of Events in both API groups, which use different names for the same fields. */
     static Columns<Row> events() {
         return Columns.of(row -> row).text("Last Seen", CoreColumns::lastSeen).text("Type", row -> row.text("type"))
                 .text("Reason", row -> row.text("reason")).text("Object", CoreColumns::eventObject).wide()

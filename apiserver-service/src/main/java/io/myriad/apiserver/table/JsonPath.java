@@ -356,7 +356,7 @@ final class JsonPath {
             return parts;
         }
 
-        /** The first position of any of the tokens that is not within quotes, or -1. */
+        /** Returns the first position of any of the tokens that is not within quotes, or -1. */
         private static int indexOutsideQuotes(String content, List<String> tokens, int from) {
             char open = 0;
             for (int i = from; i < content.length(); i++) {

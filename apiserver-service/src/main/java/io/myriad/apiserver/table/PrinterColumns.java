@@ -24,7 +24,7 @@ public final class PrinterColumns {
         this.custom = custom;
     }
 
-    /** The columns of a resource. */
+    /** Returns the columns of a resource. */
     public Columns<?> of(ServedResource resource) {
         Columns<?> columns = resource.custom() ? custom.apply(resource.kind()) : null;
         return columns == null ? of(resource.kind()) : columns;

@@ -61,7 +61,7 @@ final class Row {
         return text.isEmpty() ? defaultValue : text;
     }
 
-    /** The number at a path, 0 where there is none. */
+    /** Returns the number at a path, 0 where there is none. */
     long integer(String... path) {
         return at(path).integer();
     }
@@ -122,7 +122,7 @@ final class Row {
         return String.join(",", texts);
     }
 
-    /** The condition of a type, or null. */
+    /** Returns the condition of a type, or null. */
     @Nullable
     ObjectView condition(String type) {
         return condition(at("status", "conditions"), type);

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param message a human-readable message
  */
 public record RowCondition(String type, String status, String reason, String message) {
-    /** The condition as JSON. */
+    /** Returns the condition as JSON. */
     public ObjectNode tree() {
         return JsonNodeFactory.instance.objectNode().put("type", type).put("status", status).put("reason", reason)
                 .put("message", message);

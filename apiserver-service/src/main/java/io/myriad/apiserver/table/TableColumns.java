@@ -27,7 +27,7 @@ public final class TableColumns {
         extensions();
     }
 
-    /** The columns of a kind. */
+    /** Returns the columns of a kind. */
     public Columns<?> columnsFor(GroupVersionKind kind) {
         return table.getOrDefault(new GroupKind(kind.group(), kind.kind()), plain);
     }

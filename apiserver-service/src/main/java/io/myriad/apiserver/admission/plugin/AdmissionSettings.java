@@ -24,7 +24,7 @@ import io.myriad.apiserver.config.ConfigNode;
  */
 public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited,
         Map<String, Path> manifests) {
-    /** Upstream's defaults. */
+    /** The settings without a configuration file, which are upstream's defaults. */
     public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE,
             Map.of());
 

@@ -53,7 +53,7 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
                 standard(labels, "audit", Standard.PRIVILEGED), standard(labels, "warn", Standard.PRIVILEGED));
     }
 
-    /** The policy of a namespace with these labels. */
+    /** Returns the policy of a namespace with these labels. */
     static PodSecurityPolicy of(JsonNode labels, PodSecurityPolicy defaults) {
         Standard enforced = standard(labels, "enforce", defaults.enforced);
         Standard warned = standard(labels, "warn", defaults.warned);

@@ -57,7 +57,7 @@ record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Se
         return Set.copyOf(names);
     }
 
-    /** The policy of a namespace with these labels. */
+    /** Returns the policy of a namespace with these labels. */
     PodSecurityPolicy policy(JsonNode labels) {
         return PodSecurityPolicy.of(labels, defaults);
     }

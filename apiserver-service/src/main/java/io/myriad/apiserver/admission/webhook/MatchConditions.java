@@ -17,7 +17,7 @@ import io.myriad.cel.ExpressionScope;
 
 /** The {@code matchConditions} of a webhook. Immutable; compiled when the first request matches the webhook's rules. */
 final class MatchConditions {
-    /** A condition that is not met, or could not be evaluated. */
+    /** A match condition that is false or failed to evaluate. */
     record Unmet(String name, boolean failed, String why) {}
 
     private record Condition(String name, AdmissionExpression expression) {}

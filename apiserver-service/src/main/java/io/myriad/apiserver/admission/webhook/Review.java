@@ -39,7 +39,7 @@ public final class Review {
     private Review() {}
 
     /**
-     * The {@code request} of a review.
+     * Returns the {@code request} of a review.
      *
      * @param sent the version in which the webhook gets the objects
      * @param object the object in that version, or null
@@ -106,7 +106,7 @@ public final class Review {
         }
     }
 
-    /** The body of a review in {@code version} of the admission group. */
+    /** Encodes an AdmissionReview of the given {@code admission.k8s.io} version. */
     static byte[] body(String version, ObjectNode request) {
         ObjectNode review = JsonNodeFactory.instance.objectNode().put("kind", "AdmissionReview").put("apiVersion",
                 "admission.k8s.io/" + version);

@@ -25,7 +25,7 @@ public record Webhook(String configuration, String name, MatchConstraints constr
         int timeoutSeconds, String reviewVersion, boolean reinvokeIfNeeded, Endpoint client) {
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
-    /** The webhooks of a configuration, in its order. */
+    /** Parses the webhooks of a webhook configuration, in order. */
     public static List<Webhook> of(JsonNode configuration) {
         List<Webhook> webhooks = new ArrayList<>();
         for (JsonNode hook : configuration.path("webhooks")) {

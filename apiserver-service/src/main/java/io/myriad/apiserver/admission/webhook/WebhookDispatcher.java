@@ -75,7 +75,7 @@ public final class WebhookDispatcher {
         return false;
     }
 
-    /** The version in which the webhook receives the objects, or null if it does not match the request. */
+    /** Returns the version in which the webhook receives the objects, or null if it does not match the request. */
     AdmittedObjects.@Nullable Version match(Webhook webhook, AdmissionPlugin.Attributes write) {
         return matcher.version(webhook.constraints(), write);
     }

@@ -91,7 +91,7 @@ public final class AuthenticationConfiguration implements Authenticator {
     }
 
     /**
-     * The configuration that flags describe. It is validated as the equivalent file.
+     * Returns the configuration that flags describe. It is validated as the equivalent file.
      *
      * @throws IllegalArgumentException when the flags are invalid
      */

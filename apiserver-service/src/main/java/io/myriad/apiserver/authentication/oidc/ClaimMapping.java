@@ -19,7 +19,7 @@ import io.myriad.cel.ClaimValues;
  * @param expression a CEL expression over {@code claims}, or null
  */
 record ClaimMapping(String claim, String prefix, @Nullable AdmissionExpression expression) {
-    /** Maps nothing. */
+    /** The mapping for an attribute that is not configured. */
     static final ClaimMapping NONE = new ClaimMapping("", "", null);
 
     /** Maps the claims to a single string. A named claim must be present. */

@@ -31,19 +31,19 @@ final class Claims {
         return value.isMissingNode() || value.isNull();
     }
 
-    /** A string; empty when absent. */
+    /** Reads a string claim; empty if it is absent. */
     static String text(JsonNode value, String name) throws InvalidTokenException {
         require(isAbsent(value) || value.isString(), "claim " + name + " is not a string");
         return value.stringValue("");
     }
 
-    /** A claim that has to be present, as a string. */
+    /** Reads a required string claim. */
     static String required(JsonNode claims, String name) throws InvalidTokenException {
         require(claims.has(name), "claim " + name + " is not present");
         return text(claims.path(name), name);
     }
 
-    /** A string or a list of strings; none when absent. */
+    /** Reads a claim that is a string or a list of strings; empty if it is absent. */
     static List<String> texts(JsonNode value, String name) throws InvalidTokenException {
         List<String> texts = new ArrayList<>();
         for (JsonNode one : value.isArray() || isAbsent(value) ? value : List.of(value)) {
@@ -52,7 +52,7 @@ final class Claims {
         return texts;
     }
 
-    /** An object; without fields when absent. */
+    /** Reads an object claim; an absent one has no fields. */
     static JsonNode object(JsonNode value, String name) throws InvalidTokenException {
         require(isAbsent(value) || value.isObject(), "claim " + name + " is not an object");
         return value;

@@ -76,7 +76,7 @@ final class IdToken {
         return Base64.getUrlDecoder().decode(part.replace("\r", "").replace("\n", ""));
     }
 
-    /** The issuer that the token names; empty if it names none. */
+    /** Returns the issuer that the token names; empty if it names none. */
     String issuer() {
         String issuer = Claims.registered(claims, "iss").stringValue("");
         return issuer.equals(GOOGLE) ? "https://" + GOOGLE : issuer;

@@ -24,7 +24,7 @@ final class IssuerClient {
     private static final long MAX_DOCUMENT_BYTES = 1 << 20;
 
     private final @Nullable SSLContext tls;
-    /** Created on demand, as it has a thread. */
+    /** The HTTP client, created lazily because it starts a thread. */
     private @Nullable HttpClient client;
 
     /** @param tls the TLS context that trusts the issuer, or null for the JVM's certificate authorities */

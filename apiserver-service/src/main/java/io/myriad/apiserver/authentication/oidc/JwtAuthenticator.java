@@ -35,7 +35,7 @@ final class JwtAuthenticator {
         this.clock = clock;
     }
 
-    /** The user of a token that names this issuer; null when it is rejected. */
+    /** Returns the user of a token that names this issuer; null when it is rejected. */
     @Nullable
     User authenticate(IdToken token) {
         try {

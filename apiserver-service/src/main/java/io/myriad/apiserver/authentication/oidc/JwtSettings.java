@@ -30,6 +30,6 @@ record JwtSettings(Issuer issuer, Map<String, String> requiredClaims, List<Rule>
     record Issuer(String url, String discovery, @Nullable SSLContext tls, Set<String> audiences,
             Set<JWSAlgorithm> algorithms) {}
 
-    /** A condition, and the message that is logged when it does not hold. */
+    /** A CEL validation rule, and the message that is logged if it fails. */
     record Rule(AdmissionExpression expression, String message) {}
 }

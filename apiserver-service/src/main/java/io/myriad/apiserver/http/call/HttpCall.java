@@ -69,12 +69,12 @@ public final class HttpCall {
         return query;
     }
 
-    /** The request's headers; after authentication, without {@linkplain CredentialHeaders credentials}. */
+    /** Returns the request's headers; after authentication, without {@linkplain CredentialHeaders credentials}. */
     public HttpHeaders headers() {
         return headers;
     }
 
-    /** The value of a request header, or empty. */
+    /** Returns the value of a request header, or empty. */
     public String header(String name) {
         String value = headers.get(name);
         return value == null ? "" : value;
@@ -100,7 +100,7 @@ public final class HttpCall {
         responseWriter.onAbandoned(action);
     }
 
-    /** The client's certificate chain as presented, leaf first; not verified yet. */
+    /** Returns the client's certificate chain as presented, leaf first; not verified yet. */
     public List<X509Certificate> peerCertificates() {
         return peerCertificates;
     }

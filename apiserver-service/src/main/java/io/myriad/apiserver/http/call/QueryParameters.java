@@ -47,19 +47,19 @@ public final class QueryParameters {
         return new QueryParameters(values);
     }
 
-    /** The first value of a parameter, or null when it was not sent. */
+    /** Returns the first value of a parameter, or null when it was not sent. */
     public @Nullable String first(String name) {
         List<String> all = values.get(name);
         return all == null ? null : all.getFirst();
     }
 
-    /** The first value of a parameter, or empty when it was not sent. */
+    /** Returns the first value of a parameter, or empty when it was not sent. */
     public String text(String name) {
         String value = first(name);
         return value == null ? "" : value;
     }
 
-    /** All values of a parameter. */
+    /** Returns all values of a query parameter. */
     public List<String> all(String name) {
         return values.getOrDefault(name, List.of());
     }

@@ -39,14 +39,14 @@ public final class SourceAddresses {
     }
 
     private static @Nullable String parse(String text) {
-        // Netty also accepts brackets and zones.
+        // Reject brackets and zone IDs, which Netty's parser would accept.
         InetAddress address = text.startsWith("[") || text.contains("%")
                 ? null
                 : NetUtil.createInetAddressFromIpAddressString(text);
         return address == null ? null : format(address);
     }
 
-    /** The canonical form of RFC 5952. */
+    /** Formats an IP address in its canonical form (RFC 5952). */
     public static String format(InetAddress address) {
         return NetUtil.toAddressString(address);
     }

@@ -82,7 +82,7 @@ public final class StatusTree {
         }
     }
 
-    /** The error for a path that is not served. */
+    /** Returns the error for a path that is not served. */
     public static StatusException notFound() {
         return new StatusException(
                 general(StatusReason.NOT_FOUND, "the server could not find the requested resource"));

@@ -39,7 +39,7 @@ public final class WebSocketHandshake {
     private static final Map<String, NettyStream.Form> BYTES = Map.of(
             "binary.k8s.io", NettyStream.Form.BINARY_MESSAGES, "base64.binary.k8s.io",
             NettyStream.Form.BASE64_MESSAGES);
-    /** RFC 6455, section 1.3. */
+    /** The GUID from which Sec-WebSocket-Accept is computed (RFC 6455, section 1.3). */
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
     private WebSocketHandshake() {}

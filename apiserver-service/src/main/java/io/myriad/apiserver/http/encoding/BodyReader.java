@@ -155,7 +155,7 @@ public final class BodyReader {
         }
     }
 
-    /** The format of the body. */
+    /** Returns the encoding of the request body, from its Content-Type. */
     static OutputFormat.Encoding format(HttpCall call, boolean protobuf) {
         String header = call.header("Content-Type");
         MediaType media = header.isEmpty() ? null : MediaType.parse(header);

@@ -44,7 +44,7 @@ final class ListWriter {
         this.listMetaType = schema.type("io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta");
     }
 
-    /** The kind of a resource's lists. */
+    /** Returns the kind of a resource's lists. */
     static GroupVersionKind listKind(ServedResource resource) {
         CustomKind custom = resource.customKind();
         if (custom != null) {

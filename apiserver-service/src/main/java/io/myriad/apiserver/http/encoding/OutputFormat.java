@@ -41,7 +41,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
 
     /** The representation selected by the {@code as} parameter of the Accept header. */
     public enum View {
-        /** The object itself. */
+        /** The full object. */
         PLAIN,
         /** PartialObjectMetadata. */
         METADATA,

@@ -36,7 +36,7 @@ public final class HealthChecks {
         return this;
     }
 
-    /** The names of an endpoint's checks: {@code livez}, {@code readyz}, {@code healthz}. */
+    /** Returns the names of an endpoint's checks: {@code livez}, {@code readyz}, {@code healthz}. */
     List<String> names(String endpoint) {
         return order.stream().filter(name -> counts(checks.get(name), endpoint)).toList();
     }

@@ -240,7 +240,7 @@ public final class ResourceEndpoint {
         return options;
     }
 
-    /** The DeleteOptions of the body, or null; clients may send them in the group of the resource. */
+    /** Returns the DeleteOptions of the body, or null; clients may send them in the group of the resource. */
     private @Nullable ObjectNode deleteBody(HttpCall call, ServedResource resource, WriteRequest request) {
         if (call.body().length == 0) {
             return null;

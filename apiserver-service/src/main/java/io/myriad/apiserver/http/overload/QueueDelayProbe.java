@@ -20,7 +20,7 @@ public final class QueueDelayProbe {
         this.nanoTime = nanoTime;
     }
 
-    /** Takes a sample. */
+    /** Submits a probe task and records its queueing delay. */
     void probe() {
         long sent = nanoTime.getAsLong();
         executor.execute(() -> nanos.add(nanoTime.getAsLong() - sent));

@@ -18,9 +18,9 @@ import io.myriad.apiserver.proxy.Route;
 
 /** Serves the subresource {@code proxy} of nodes, pods and Services. */
 public final class ProxyEndpoint {
-    /** {@code /api/v1/nodes/NAME/proxy} */
+    /** The number of path segments in {@code /api/v1/nodes/NAME/proxy}. */
     private static final int NODE_SEGMENTS = 5;
-    /** {@code /api/v1/namespaces/NAMESPACE/pods/NAME/proxy} */
+    /** The number of path segments in {@code /api/v1/namespaces/NAMESPACE/pods/NAME/proxy}. */
     private static final int NAMESPACED_SEGMENTS = 7;
 
     private final ReverseProxy proxy;

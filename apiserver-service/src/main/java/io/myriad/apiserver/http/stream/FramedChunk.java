@@ -20,7 +20,7 @@ public final class FramedChunk implements BodyChunk, FlowControlled {
     /** The frame size that every HTTP/2 client must accept. */
     private static final int FRAME_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
     private static final int FRAMES = 15;
-    /** The payload of a full chunk. */
+    /** The payload size of a full chunk. */
     public static final int BYTES = FRAMES * FRAME_BYTES;
 
     private final Channel connection;
@@ -29,7 +29,7 @@ public final class FramedChunk implements BodyChunk, FlowControlled {
             FRAMES * HEAD_BYTES + BYTES);
     /** The offset of the last frame. */
     private int frame;
-    /** Payload that the event loop has not written yet. */
+    /** The number of payload bytes that the event loop has not written yet. */
     private int size;
     /** The remaining payload of a partially written frame. */
     private int cut;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class NettyStream implements ResponseStream {
     /** How writes and the end of the stream are framed on the wire. */
     public enum Form {
-        /** Parts of an HTTP body. */
+        /** HTTP body chunks. */
         BODY,
         /** One WebSocket text message per write. */
         TEXT_MESSAGES,
@@ -126,7 +126,7 @@ public final class NettyStream implements ResponseStream {
             connection.eventLoop().execute(() -> {
                 connection.flush();
                 if (flushes.getAndSet(0) > 1) {
-                    // The writes of the later flushes are queued behind this task.
+                    // Flush again, because the writes of the coalesced flushes are queued behind this task.
                     connection.eventLoop().execute(connection::flush);
                 }
             });

@@ -63,7 +63,7 @@ final class ChannelResponses implements ResponseWriter {
         this.remoteAddress = connection(ctx).remoteAddress();
     }
 
-    /** The connection of a channel, which may be one of its HTTP/2 streams. */
+    /** Returns the connection of a channel, which may be one of its HTTP/2 streams. */
     static Channel connection(ChannelHandlerContext ctx) {
         return ctx.channel() instanceof Http2StreamChannel child ? child.parent() : ctx.channel();
     }

@@ -40,7 +40,7 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     /** The thread that runs the handler. It also delivers a complete response, after the handler has returned. */
     private volatile @Nullable Thread handling;
     private final ReentrantLock lock = new ReentrantLock();
-    // All below are guarded by the lock.
+    // The following fields are guarded by the lock.
     private final Queue<Piece> pieces = new ArrayDeque<>(2);
     private @Nullable Runnable head;
     private @Nullable Runnable last;

@@ -55,14 +55,14 @@ public final class ServerTls {
                         clientAuthorities);
     }
 
-    /** A context from PEM files. */
+    /** Creates a TLS context from PEM files. */
     public static SslContext fromFiles(Path certificateChain, Path key, List<X509Certificate> clientAuthorities)
             throws IOException {
         CredentialChain own = CredentialChain.read(certificateChain, key);
         return from(own.privateKey(), own.chain(), clientAuthorities);
     }
 
-    /** A context from a key and its chain. */
+    /** Creates a TLS context from a private key and its certificate chain. */
     public static SslContext from(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities)
             throws SSLException {
         return complete(SslContextBuilder.forServer(key, chain).keyStoreType(KEY_STORE_TYPE), clientAuthorities);

@@ -118,7 +118,7 @@ final class PodCertificateValidation {
         if (!(key instanceof RSAPublicKey rsa)) {
             return verifies(key instanceof ECPublicKey ? "SHA256withECDSA" : "Ed25519", null, key, text, signature);
         }
-        // Go signs with the longest salt that fits, or with one as long as the hash.
+        // Go's RSA-PSS uses either the maximum salt length or the hash length.
         int longest = Math.ceilDiv(rsa.getModulus().bitLength() - 1, 8) - SHA256_BYTES - 2;
         return Set.of(longest, SHA256_BYTES).stream().anyMatch(salt -> verifies("RSASSA-PSS",
                 new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, salt, 1), key, text, signature));

@@ -149,7 +149,7 @@ public final class StorageStrategies {
         }).updateRules((check, old) -> {
             Check spec = check.at("spec");
             spec.at("volumeLifecycleModes").unchanged(old.path("spec").path("volumeLifecycleModes"));
-            // Upstream misspells this field.
+            // Upstream's error path misspells this field.
             spec.at("attachedRequired").on(spec.at("attachRequired").value())
                     .unchanged(old.path("spec").path("attachRequired"));
         }).onUpdate((driver, old) -> {

@@ -60,7 +60,7 @@ public interface Strategy {
         return List.of();
     }
 
-    /** The naming rule of the kind. */
+    /** Returns the naming rule of the kind. */
     default NameRule nameRule() {
         return NameRule.SUBDOMAIN;
     }
@@ -94,12 +94,12 @@ public interface Strategy {
         return target == Target.MAIN ? Set.of("status") : Set.of("spec");
     }
 
-    /** The grace period of kinds without graceful deletion. */
+    /** The {@link #gracePeriodSeconds} of kinds without graceful deletion. */
     long NOT_GRACEFUL = -1;
 
     /**
-     * The grace period of a deletion in seconds. With 0 the object is marked for deletion and removed at once; with
-     * {@link #NOT_GRACEFUL} it is removed without being marked.
+     * Returns the grace period of a deletion in seconds. With 0 the object is marked for deletion and removed at once;
+     * with {@link #NOT_GRACEFUL} it is removed without being marked.
      *
      * @param requested the grace period in the request, or null
      */
@@ -129,12 +129,14 @@ public interface Strategy {
         return true;
     }
 
-    /** Selectable fields and their paths, in addition to {@code metadata.name} and {@code metadata.namespace}. */
+    /**
+     * Returns the selectable fields and their paths, other than {@code metadata.name} and {@code metadata.namespace}.
+     */
     default Map<String, List<String>> selectableFields() {
         return Map.of();
     }
 
-    /** The time to live of an object in seconds, 0 for none. */
+    /** Returns the time to live of an object in seconds, 0 for none. */
     default long timeToLiveSeconds(ObjectNode object) {
         return 0;
     }

@@ -28,7 +28,7 @@ public final class DeprecatedNodeLabels {
         return TEXTS.get(label);
     }
 
-    /** The warnings of a {@code metav1.LabelSelector} over nodes. */
+    /** Returns the warnings of a {@code metav1.LabelSelector} over nodes. */
     public static List<String> ofSelector(String at, JsonNode selector) {
         List<String> texts = ofExpressions(at, selector);
         selector.path("matchLabels").forEachEntry((label, value) -> {
@@ -40,7 +40,7 @@ public final class DeprecatedNodeLabels {
         return texts;
     }
 
-    /** The warnings of {@code matchExpressions}, in a selector or in a term of a node selector. */
+    /** Returns the warnings of {@code matchExpressions}, in a selector or in a term of a node selector. */
     public static List<String> ofExpressions(String at, JsonNode term) {
         List<String> texts = new ArrayList<>();
         int index = 0;

@@ -21,7 +21,7 @@ record PemBlock(String type, boolean headers, byte[] content) {
     private static final String BEGIN = "-----BEGIN ";
     private static final String DASHES = "-----";
 
-    /** The blocks of a text, in linear time. As in Go, text between blocks and malformed blocks are skipped. */
+    /** Parses all PEM blocks in linear time. As in Go, text between blocks and malformed blocks are skipped. */
     public static List<PemBlock> all(String pem) {
         List<PemBlock> blocks = new ArrayList<>();
         String type = null;

@@ -46,7 +46,7 @@ public final class Conversions {
                 new GroupVersionKind("resource.k8s.io", "v1beta1", kind));
     }
 
-    /** The conversion between two versions, or null where there is none. */
+    /** Returns the conversion between two versions, or null where there is none. */
     public static @Nullable Conversion between(GroupVersionKind stored, GroupVersionKind served) {
         return TABLE.get(new Pair(stored, served));
     }

@@ -14,7 +14,7 @@ import io.myriad.api.value.Timestamps;
 final class Conditions {
     private Conditions() {}
 
-    /** The condition of a type, or null. */
+    /** Returns the condition of a type, or null. */
     static @Nullable ObjectNode find(JsonNode object, String type) {
         for (JsonNode condition : object.path("status").path("conditions")) {
             if (condition.path("type").asString("").equals(type) && condition instanceof ObjectNode found) {

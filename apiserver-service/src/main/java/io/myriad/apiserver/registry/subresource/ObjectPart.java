@@ -10,7 +10,7 @@ import io.myriad.apiserver.registry.WriteRequest;
 
 /** A subresource through which clients read and write a part of an object. */
 public interface ObjectPart {
-    /** The kind that clients send. */
+    /** Returns the kind of the subresource's objects. */
     GroupVersionKind kind();
 
     ObjectType type();

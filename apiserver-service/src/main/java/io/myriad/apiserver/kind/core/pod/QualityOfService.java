@@ -14,7 +14,7 @@ final class QualityOfService {
 
     private QualityOfService() {}
 
-    /** {@code Guaranteed}, {@code Burstable} or {@code BestEffort}. */
+    /** Returns the QoS class of a pod spec: {@code Guaranteed}, {@code Burstable} or {@code BestEffort}. */
     static String of(JsonNode spec) {
         JsonNode ofPod = spec.path("resources");
         if (!ofPod.path("requests").isEmpty() || !ofPod.path("limits").isEmpty()) {

@@ -24,7 +24,7 @@ public final class VolumeWarnings {
 
     private static final Pattern LAST_SLASHES = Pattern.compile("/+$");
 
-    /** A file in a volume. */
+    /** A file path in a volume, with the source that projects it. */
     private record File(String path, String source) {
         boolean covers(File other) {
             return !path.isEmpty() && !other.path.isEmpty()
