@@ -1,6 +1,6 @@
 package io.myriad.controller;
 
-/** The controller manager cannot start. The message is a single line for the user. */
+/** Thrown if the controller manager cannot start. The message is a single line for the user. */
 public final class ControllerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -55,8 +55,8 @@ import io.myriad.hollow.core.PodViewReader;
 import io.myriad.hollow.program.ProgramExecutor;
 
 /**
- * Sends the kubelets' requests, with a limit for each kind of request, so that registrations and events never delay
- * the renewal of leases. Thread-safe.
+ * Sends the simulated kubelets' requests, with a concurrency limit for each kind, so that registrations and events
+ * never delay lease renewals. Thread-safe.
  */
 final class ApiNodeWriter implements NodeApi {
     private static final Logger log = LoggerFactory.getLogger(ApiNodeWriter.class);
@@ -65,27 +65,33 @@ final class ApiNodeWriter implements NodeApi {
             "clustertrustbundles");
     private static final String LEASE_NAMESPACE = "kube-node-lease";
     private static final byte[] VERSION_KEY = "\"resourceVersion\":\"".getBytes(StandardCharsets.US_ASCII);
-    /** Of answers that nobody reads: the server sends protobuf as it has it. */
+    /** The Accept header for responses that are not read. Protobuf needs no conversion on the server. */
     private static final String CHEAPEST = ApiRequest.PROTOBUF + "," + ApiRequest.JSON;
-    /** Registrations and node statuses under way: after a pause all nodes have to say at once that they are there. */
+    /**
+     * Maximum number of in-flight registrations and node status updates. After an outage, all nodes must report at
+     * once.
+     */
     private static final int NODE_CALLS_MAX = 128;
-    /** Lease writes under way. */
+    /** Maximum number of in-flight lease writes. */
     private static final int LEASE_CALLS_MAX = 256;
-    /** Watches of pods that wait for their first objects. */
+    /** Maximum number of pod watches that are waiting for their initial list. */
     private static final int WATCH_CALLS_MAX = 64;
-    /** Reads of objects that pods refer to under way. */
+    /** Maximum number of in-flight reads of objects that pods reference. */
     private static final int OBJECT_CALLS_MAX = 16;
-    /** Events of nodes under way: few, as after a start there is one for each node, and all else matters more. */
+    /**
+     * Maximum number of in-flight node events. It is low because startup produces one per node, and other requests
+     * matter more.
+     */
     private static final int NODE_EVENT_CALLS_MAX = 2;
-    /** Events of pods under way: few, so that they wait while the server is busy with the pods themselves. */
+    /** Maximum number of in-flight pod events. It is low so that events yield to pod writes on a busy server. */
     private static final int EVENT_CALLS_MAX = 4;
-    /** All of these together. */
+    /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NODE_CALLS_MAX + LEASE_CALLS_MAX + NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX
             + NODE_EVENT_CALLS_MAX
             + EVENT_CALLS_MAX;
-    /** Events that wait; more are dropped, as kubelets drop them at their limit. */
+    /** Maximum number of queued events. Further ones are dropped, as by a kubelet at its limit. */
     private static final int EVENTS_WAITING_MAX = 50_000;
-    /** Messages may repeat fields of a pod, which can be very long. */
+    /** Limits event messages, which may quote very long pod fields. */
     private static final int EVENT_MESSAGE_LENGTH_MAX = 4_096;
     private static final long LEASE_TIMEOUT_MILLIS = 10_000;
     private static final byte[] NO_LEASE = {};
@@ -124,7 +130,7 @@ final class ApiNodeWriter implements NodeApi {
         registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls, CallGate::dropped);
     }
 
-    /** Who else hears of changed pods, by namespace and name; set before the loop starts. */
+    /** Sets an additional listener for pod changes, which gets namespace and name. Call it before the loop starts. */
     void podsSeenBy(BiConsumer<String, String> listener) {
         podListener = listener;
     }
@@ -134,15 +140,15 @@ final class ApiNodeWriter implements NodeApi {
         registry.gauge("hollow_calls_waiting", Tags.of("kind", kind), gate, CallGate::waiting);
     }
 
-    /** Where answers go; set before the loop starts. */
+    /** Sets the receiver of responses. Call it before the loop starts. */
     void answerTo(Consumer<NodeInput> newLoop) {
         loop = newLoop;
     }
 
-    /** What came of a call. */
+    /** The result of a request: its status code and, on success, the response. */
     private record Answer(int code, @Nullable ApiResponse response) {}
 
-    /** Sends a request and tells the loop what became of it, unless that is null. */
+    /** Sends a request, converts its result to a message, and passes that to the loop unless it is null. */
     private void send(int node, CallGate gate, ApiRequest request, Function<Answer, @Nullable NodeInput> told) {
         gate.call(() -> send(node, request, told));
     }
@@ -162,7 +168,7 @@ final class ApiNodeWriter implements NodeApi {
         });
     }
 
-    /** An answer that cannot be read counts as none, so that the kubelet tries again. */
+    /** Passes a result to the loop. An unreadable response counts as no response, so that the kubelet retries. */
     private void tell(Function<Answer, @Nullable NodeInput> told, Answer answer) {
         NodeInput input;
         try {
@@ -197,7 +203,7 @@ final class ApiNodeWriter implements NodeApi {
                 body.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether stages say what becomes of these objects, and kubelets do not. */
+    /** Whether stages, rather than the simulated kubelets, drive objects of this kind. */
     private boolean hasStagesFor(String kind) {
         return !behavior.stages(kind).isEmpty();
     }
@@ -206,7 +212,7 @@ final class ApiNodeWriter implements NodeApi {
 
     @Override
     public void register(int node, String name, ObjectNode body) {
-        if (hasStagesFor("Node")) { // the first of them may wait for a node that is not ready
+        if (hasStagesFor("Node")) { // the first stage may require a node that is not ready
             body.withObject("status").remove("conditions");
         }
         existing.listed().thenRunAsync(() -> {
@@ -242,7 +248,7 @@ final class ApiNodeWriter implements NodeApi {
                         : takeOver(node, name, body, answer.response.tree(), NO_LEASE));
     }
 
-    /** Adds what the Node lacks; null if the server has to be asked for that. */
+    /** Adopts an existing Node. Returns null if a patch must first add its missing label or taint. */
     private @Nullable NodeInput takeOver(int node, String name, ObjectNode body, ObjectNode known, byte[] lease) {
         ObjectNode missing = NodeObjects.missing(known, body);
         if (missing.isEmpty()) {
@@ -267,7 +273,10 @@ final class ApiNodeWriter implements NodeApi {
                 lease);
     }
 
-    /** One watch for all nodes: of each only the version is kept at which its status is not as reported, or 0. */
+    /**
+     * Watches all nodes with one informer. For each node it caches only the resource version at which its conditions
+     * differ from the kubelet's, or 0.
+     */
     @Override
     public void watchNodes(ToIntFunction<String> numbers) {
         if (hasStagesFor("Node")) {
@@ -349,7 +358,10 @@ final class ApiNodeWriter implements NodeApi {
         return resourceVersion.isEmpty() ? 0 : Long.parseLong(resourceVersion);
     }
 
-    /** The first resource version in the text, which is the object's own: nothing is decoded for ten thousand nodes. */
+    /**
+     * Scans JSON for the first resource version, which is the object's own. This avoids decoding the responses for
+     * 10,000 nodes.
+     */
     static String resourceVersion(byte[] json) {
         for (int i = 0; i + VERSION_KEY.length < json.length; i++) {
             int matched = 0;
@@ -445,7 +457,7 @@ final class ApiNodeWriter implements NodeApi {
                 log.error("Failed to run the commands of a pod in namespace {}", namespace, error);
                 loop.accept(new NodeInput.CommandsRun(node, commands.key(), null, error.toString()));
             }
-        }, Thread::startVirtualThread); // never on the loop's thread, which would wait for its own mailbox
+        }, Thread::startVirtualThread); // never on the loop's thread, which could block on its own mailbox
         return run;
     }
 

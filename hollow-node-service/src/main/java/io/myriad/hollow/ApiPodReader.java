@@ -14,7 +14,7 @@ import io.myriad.control.client.Selection;
 import io.myriad.hollow.core.ObjectName;
 import io.myriad.hollow.server.PodReader;
 
-/** Reads what the kubelets' clients ask for from the API. */
+/** Reads pods, ConfigMaps and Secrets from the API server for the kubelet API. */
 record ApiPodReader(ApiClient client) implements PodReader {
     @Override
     public @Nullable ObjectNode pod(String namespace, String name) {

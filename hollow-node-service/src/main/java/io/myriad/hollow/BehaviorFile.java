@@ -17,20 +17,20 @@ import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StageReader;
 
 /**
- * What a file says of the pods and nodes of the whole cluster.
+ * The content of the {@code --behavior} file, which applies to the whole cluster.
  *
- * @param rules how pods behave that do not say it themselves
- * @param stages what becomes of pods or nodes in place of the kubelets' own doing
+ * @param rules the default behavior of pods without behavior annotations
+ * @param stages the KWOK stages, which drive pods or nodes instead of the simulated kubelets
  */
 public record BehaviorFile(BehaviorRules rules, List<Stage> stages) {
-    /** All is as usual. */
+    /** The default: no rules and no stages. */
     private static final BehaviorFile NONE = new BehaviorFile(BehaviorRules.NONE, List.of());
 
     /**
-     * Reads a file.
+     * Reads a behavior file.
      *
-     * @param flag that names it
-     * @param file null for none
+     * @param flag the flag that names the file, for error messages
+     * @param file the file, or null for none
      * @throws InvalidFlagException naming flag, file and field
      */
     public static BehaviorFile read(String flag, @Nullable Path file) {
@@ -46,7 +46,7 @@ public record BehaviorFile(BehaviorRules rules, List<Stage> stages) {
         }
     }
 
-    /** @throws IllegalArgumentException naming the field that is wrong */
+    /** @throws IllegalArgumentException with the path of the invalid field */
     static BehaviorFile of(List<JsonNode> documents) {
         if (documents.isEmpty()) {
             throw new IllegalArgumentException("the file is empty");
@@ -76,7 +76,7 @@ public record BehaviorFile(BehaviorRules rules, List<Stage> stages) {
         return file;
     }
 
-    /** The stages for a kind of object. */
+    /** Returns the stages for a kind of object. */
     List<Stage> stages(String kind) {
         return stages.stream().filter(stage -> stage.kind().equals(kind)).toList();
     }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets only so many calls of one kind be under way at a time; others wait in order. The queue of a kind whose calls may
- * be lost is bounded. Thread-safe.
+ * Limits the in-flight requests of one kind, and queues the others in FIFO order. The queue is bounded for kinds whose
+ * requests may be dropped. Thread-safe.
  */
 final class CallGate {
     private static final Logger log = LoggerFactory.getLogger(CallGate.class);
@@ -23,15 +23,15 @@ final class CallGate {
     private long dropped;
 
     /**
-     * @param callsMax calls under way
-     * @param waitingMax calls that wait; one more is dropped
+     * @param callsMax the maximum number of in-flight requests
+     * @param waitingMax the maximum number of queued requests; further ones are dropped
      */
     CallGate(int callsMax, int waitingMax) {
         this.callsMax = callsMax;
         this.waitingMax = waitingMax;
     }
 
-    /** Starts the call now or later. */
+    /** Starts a request now, or queues it if the limit is reached. */
     void call(Supplier<CompletableFuture<?>> call) {
         synchronized (this) {
             if (calls >= callsMax) {
@@ -47,7 +47,10 @@ final class CallGate {
         start(call);
     }
 
-    /** Loops over calls that complete at once, as recursion would overflow the stack with a long queue. */
+    /**
+     * Starts requests in a loop while they complete immediately, since recursion would overflow the stack with a long
+     * queue.
+     */
     private void start(@Nullable Supplier<CompletableFuture<?>> first) {
         for (Supplier<CompletableFuture<?>> call = first; call != null; call = next()) {
             try {
@@ -62,7 +65,7 @@ final class CallGate {
         }
     }
 
-    /** A call has ended: returns the one that takes its place, or null. */
+    /** Returns the next queued request after one has completed, or null. */
     private synchronized @Nullable Supplier<CompletableFuture<?>> next() {
         Supplier<CompletableFuture<?>> next = waiting.poll();
         if (next == null) {

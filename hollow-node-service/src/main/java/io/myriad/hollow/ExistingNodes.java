@@ -15,9 +15,8 @@ import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Selection;
 
 /**
- * The Nodes and Leases that exist when the process starts, as they do after a restart. Two lists replace four requests for
- * each of thousands of nodes. An object is handed out once, since it may have changed when it is asked for again.
- * Thread-safe.
+ * The Nodes and Leases that already exist when the process starts, as after a restart. Two lists replace four requests
+ * for each of thousands of nodes. Each object is returned only once, since it may be stale afterwards. Thread-safe.
  */
 final class ExistingNodes {
     private static final int PAGE_OBJECTS = 1_000;
@@ -35,7 +34,7 @@ final class ExistingNodes {
         this.leasePath = leasePath;
     }
 
-    /** Completes when the objects are known. After a failure, the next call lists them again. */
+    /** Returns a future that completes when both lists are loaded. After a failure, the next call lists again. */
     synchronized CompletableFuture<Void> listed() {
         if (listed == null || listed.isCompletedExceptionally()) {
             listed = list(nodePath, "", nodes).thenCompose(done -> list(leasePath, "", leases));
@@ -52,13 +51,13 @@ final class ExistingNodes {
         });
     }
 
-    /** The Node of this name, or null. */
+    /** Removes and returns the named Node, or returns null. */
     @Nullable
     ApiObject takeNode(String name) {
         return nodes.remove(name);
     }
 
-    /** The node's lease, a protobuf message; empty if there is none. */
+    /** Removes and returns a node's Lease as protobuf; empty if there is none. */
     byte[] takeLease(String name) {
         ApiObject lease = leases.remove(name);
         if (lease == null || lease.bytes().isJson()) {

@@ -13,9 +13,9 @@ import io.myriad.control.client.ClientOptions;
 import io.myriad.control.informer.InformerFactory;
 
 /**
- * The API clients of the nodes. Nodes share some connections, or have one each like real kubelets. Shared ones are separate
- * for requests and watches, so that thousands of watches do not take the connections on which leases are renewed.
- * Thread-safe.
+ * The API clients of the simulated nodes. Nodes either share a few connections or have one each, like real kubelets.
+ * Shared connections are separate for requests and watches, so that thousands of watches cannot crowd out lease
+ * renewals. Thread-safe.
  */
 final class NodeClients implements AutoCloseable {
     private static final String USER_AGENT = "kubelet/myriad";
@@ -34,31 +34,31 @@ final class NodeClients implements AutoCloseable {
     NodeClients(HollowNodeOptions told, MeterRegistry registry) throws IOException {
         this.options = ClientOptions.of(told.api().config(), told.api().servers(), USER_AGENT);
         this.separate = told.separateConnections();
-        // Enough for all calls, so that no kind of them waits for another.
+        // The sum of all per-kind limits, so that no kind of request waits for another.
         this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)
                 .withRequestsMax(ApiNodeWriter.CALLS_MAX), registry);
-        // Thousands of watches with figures of their own would drown all others.
+        // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1), silent);
         this.informers = new InformerFactory(watchClient, silent);
     }
 
-    /** For what is done for all nodes together. */
+    /** Returns the client for requests that are not specific to one node. */
     ApiClient client() {
         return client;
     }
 
-    /** For watches of what concerns all nodes. */
+    /** Returns the informer factory for watches that cover all nodes. */
     InformerFactory informers() {
         return informers;
     }
 
-    /** For the requests of a node. */
+    /** Returns the client for a node's requests. */
     ApiClient client(int node) {
         return separate ? own(node).client : client;
     }
 
-    /** For the watches of a node. */
+    /** Returns the informer factory for a node's watches. */
     InformerFactory informers(int node) {
         return separate ? own(node).informers : informers;
     }
@@ -70,7 +70,7 @@ final class NodeClients implements AutoCloseable {
         });
     }
 
-    /** Ends the watches; requests are still sent. */
+    /** Stops the watches. Requests can still be sent. */
     void closeInformers() {
         informers.close();
         own.values().forEach(one -> one.informers.close());

@@ -1,4 +1,4 @@
-/** The hollow nodes' process: flags and wiring. */
+/** The service that runs the simulated nodes: configuration, wiring and API access. */
 @NullMarked
 package io.myriad.hollow;
 

@@ -41,15 +41,15 @@ import io.myriad.scheduler.loop.PodWriter;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * Writes bindings, pod conditions and preemptions through the API client, with a limit on requests in flight. Of
- * several conditions of a pod only the latest is written. Thread-safe.
+ * Writes bindings, pod conditions and preemptions through the API client, with limits on in-flight requests. Of several
+ * pending conditions for a pod, only the latest is written. Thread-safe.
  */
 final class ApiPodWriter implements PodWriter {
     private static final Logger log = LoggerFactory.getLogger(ApiPodWriter.class);
 
-    /** Bindings under way at a time. */
+    /** Maximum number of in-flight bindings. */
     static final int BINDINGS_MAX = 128;
-    /** Conditions being written at a time. */
+    /** Maximum number of in-flight pod condition updates. */
     static final int EXPLANATIONS_MAX = 16;
 
     private record Explanation(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {}
@@ -65,9 +65,9 @@ final class ApiPodWriter implements PodWriter {
     private Consumer<Input> loop = input -> {};
 
     /**
-     * @param client one that writes only while this process leads
-     * @param events what records events, by the name of the scheduler that reports them
-     * @param extenders who may bind pods instead, or null
+     * @param client a fenced client, which writes only while this process is the leader
+     * @param events the event recorders by scheduler name
+     * @param extenders the extenders, one of which may bind pods instead; or null
      */
     ApiPodWriter(ApiClient client, Map<String, EventRecorder> events, InstantSource clock,
             @Nullable HttpExtenders extenders) {
@@ -78,7 +78,7 @@ final class ApiPodWriter implements PodWriter {
         this.extenders = extenders;
     }
 
-    /** Where answers go; set before the loop starts. */
+    /** Sets the receiver of responses. Call it before the loop starts. */
     void answerTo(Consumer<Input> newLoop) {
         loop = newLoop;
     }
@@ -141,7 +141,10 @@ final class ApiPodWriter implements PodWriter {
         });
     }
 
-    /** Only on the version that was chosen; the controller that binds claims does the rest. */
+    /**
+     * Returns the patch that pre-binds a volume to a claim, conditional on the volume's resource version. The volume
+     * binder completes the binding.
+     */
     private static ObjectNode gift(ClaimSpec spec, PersistentVolume volume) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("resourceVersion", volume.resourceVersion());
@@ -193,7 +196,7 @@ final class ApiPodWriter implements PodWriter {
                 : Input.Bound.Outcome.FAILED;
     }
 
-    // ---- explanations
+    // ---- pod conditions
 
     @Override
     public void explain(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {
@@ -223,7 +226,7 @@ final class ApiPodWriter implements PodWriter {
                     synchronized (waiting) {
                         explaining--;
                         if (cause instanceof TransportException transport && !transport.mayHaveBeenSent()) {
-                            waiting.clear(); // not the leader any more, or no server: the next attempt explains again
+                            waiting.clear(); // not the leader, or no server: the next scheduling attempt writes the condition again
                         }
                     }
                     report("update the condition of pod " + next.pod.key(), cause);
@@ -264,7 +267,7 @@ final class ApiPodWriter implements PodWriter {
         record(pod, new Event(reference(pod), null, warning, reason, action, note));
     }
 
-    /** Reports as the scheduler of this pod. */
+    /** Records an event under the pod's scheduler name. */
     private void record(Pod pod, Event event) {
         EventRecorder recorder = events.get(schedulerName(pod));
         if (recorder != null) {

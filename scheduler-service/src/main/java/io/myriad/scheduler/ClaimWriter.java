@@ -25,8 +25,8 @@ import io.myriad.scheduler.device.ExtendedClaim;
 import io.myriad.scheduler.model.Pod;
 
 /**
- * Writes to ResourceClaims which devices they have, and for which pods. Each write is for the version of the claim that
- * the decision was about; after a conflict, the claim is read and looked at again. Thread-safe.
+ * Writes allocations and reservations to ResourceClaims. Each write is conditional on the claim's resource version at
+ * the scheduling decision; after a conflict, the claim is read and checked again. Thread-safe.
  */
 final class ClaimWriter {
     private static final GroupVersionResource CLAIMS = new GroupVersionResource("resource.k8s.io", "v1",
@@ -45,7 +45,7 @@ final class ClaimWriter {
         return ApiPath.of(CLAIMS).in(claim.namespace()).named(claim.name());
     }
 
-    /** Writes one claim after the other. The future has them as they are then. */
+    /** Updates a pod's claims sequentially. The future returns the updated claims. */
     CompletableFuture<List<DeviceClaim>> reserve(Pod pod, List<DeviceGrant> grants) {
         CompletableFuture<List<DeviceClaim>> all = CompletableFuture.completedFuture(new ArrayList<>());
         for (DeviceGrant grant : grants) {
@@ -66,7 +66,7 @@ final class ClaimWriter {
                         .thenCompose(claim -> tell(pod, claim, extended).thenApply(done -> claim));
     }
 
-    /** Says in the pod which devices its containers get for their extended resources. */
+    /** Writes the pod's {@code extendedResourceClaimStatus}. */
     private CompletableFuture<?> tell(Pod pod, DeviceClaim claim, ExtendedClaim extended) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("uid", pod.uid());
@@ -103,7 +103,7 @@ final class ClaimWriter {
         });
     }
 
-    /** A claim with devices is not deleted before these are given back: its finalizer is written first. */
+    /** Adds the finalizer before the allocation is written, so that an allocated claim cannot be deleted. */
     private CompletableFuture<DeviceClaim> protect(DeviceGrant grant) {
         DeviceClaim claim = grant.claim();
         if (grant.allocation() == null || claim.protectedFromDeletion()) {
@@ -131,7 +131,7 @@ final class ClaimWriter {
         return patch;
     }
 
-    /** The claim is not reserved for the pod any more. One that was made for extended resources is deleted. */
+    /** Removes the pod from a claim's {@code reservedFor}. An extended resource claim is deleted instead. */
     CompletableFuture<?> unreserve(Pod pod, DeviceClaim claim) {
         if (claim.extended()) {
             return delete(claim);
@@ -150,7 +150,7 @@ final class ClaimWriter {
                 .thenCompose(done -> client.deleteAsync(path(claim), DeleteOptions.ofUid(claim.uid())));
     }
 
-    /** The claim gives up its devices, if nothing has changed. One that was made for extended resources is deleted. */
+    /** Deallocates a claim unless it has changed. An extended resource claim is deleted instead. */
     CompletableFuture<?> deallocate(DeviceClaim claim) {
         if (claim.extended()) {
             return delete(claim);

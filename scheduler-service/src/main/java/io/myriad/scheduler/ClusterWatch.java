@@ -47,7 +47,7 @@ final class ClusterWatch {
         this.loop = loop;
     }
 
-    /** Starts watching; the future completes when all that exists has been told. */
+    /** Starts the informers. The future completes when their initial lists have been passed to the loop. */
     CompletableFuture<Void> start() {
         PodReader pods = new PodReader();
         follow(InformerSpec.<Pod>of(Resources.PODS, object -> pods.read(object.bytes())).select(NOT_ENDED),
@@ -111,7 +111,10 @@ final class ClusterWatch {
         return PodReader.strings(object);
     }
 
-    /** What a change of a kept value means to the loop; a value that is not there is null. */
+    /**
+     * Converts an informer event to a loop input. {@code before} is null for an addition, and {@code now} for a
+     * deletion.
+     */
     private interface Teller<T> {
         Input tell(ObjectKey key, @Nullable T before, @Nullable T now);
     }

@@ -19,7 +19,9 @@ import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.extender.HttpExtenders;
 import io.myriad.scheduler.model.Pod;
 
-/** Pods and nodes as extenders are told about them. The scheduler itself keeps only what it decides by. */
+/**
+ * Supplies the full Pod and Node objects for extenders. The scheduler's own cache holds only the fields that it needs.
+ */
 final class ExtenderObjects implements HttpExtenders.Objects, InformerHandler<JsonNode> {
     private final ApiClient client;
     private final Map<String, JsonNode> nodes = new ConcurrentHashMap<>();
@@ -28,7 +30,7 @@ final class ExtenderObjects implements HttpExtenders.Objects, InformerHandler<Js
         this.client = client;
     }
 
-    /** Keeps all nodes, for extenders that want more than their names. Called before the informers start. */
+    /** Caches all Nodes, for extenders that are not {@code nodeCacheCapable}. Call it before the informers start. */
     void watchNodes(InformerFactory informers) {
         informers.informer(InformerSpec.of(Resources.NODES, object -> (JsonNode) object.tree())).addHandler(this);
     }

@@ -17,11 +17,10 @@ import io.myriad.control.client.Selection;
 import io.myriad.metrics.MetricCatalog;
 
 /**
- * The page {@code /metrics/resources}: what each pod requests, and its limits. The scheduler itself keeps less of pods, so
- * they are read from the API server when somebody asks.
+ * The {@code /metrics/resources} endpoint: the requests and limits of each pod. The scheduler does not cache these
+ * fields, so pods are listed from the API server on each scrape.
  */
 final class PodResourcesPage implements Supplier<String> {
-    /** Where the page is. */
     static final String PATH = "/metrics/resources";
 
     private static final int PAGE_PODS = 500;

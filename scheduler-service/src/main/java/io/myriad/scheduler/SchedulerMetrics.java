@@ -20,10 +20,10 @@ import io.myriad.scheduler.loop.LoopListener;
 import io.myriad.scheduler.queue.QueuedPod;
 import io.myriad.scheduler.queue.SchedulingQueue;
 
-/** The scheduler's figures under kube-scheduler's names, labels and buckets. Written by the loop's thread. */
+/** The scheduler's metrics, with kube-scheduler's names, labels and buckets. Updated by the loop's thread. */
 final class SchedulerMetrics implements LoopListener, SchedulingQueue.Listener {
     private static final int ATTEMPTS_SHOWN_MAX = 15;
-    /** Gauges over all refused pods are counted no more often than this. */
+    /** The minimum interval between recomputations of the gauges that scan all unschedulable pods. */
     private static final long REFUSALS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final MeterRegistry registry;
@@ -39,12 +39,12 @@ final class SchedulerMetrics implements LoopListener, SchedulingQueue.Listener {
     private final AtomicInteger assumed = new AtomicInteger();
     private final AtomicInteger nodes = new AtomicInteger();
     private final AtomicInteger classes = new AtomicInteger();
-    /** By the profile's name. */
+    /** The extension point timers by profile name. */
     private final Map<String, @Nullable Timer[]> points = new HashMap<>();
     private final Map<SchedulingQueue.Refusal, AtomicInteger> refusals = new HashMap<>();
     private long refusalsNanos;
 
-    /** @param profiles the names of the schedulers that pods can name */
+    /** @param profiles the scheduler names of the profiles */
     SchedulerMetrics(MeterRegistry registry, List<String> profiles) {
         this.registry = registry;
         this.algorithm = timer("scheduler_scheduling_algorithm_duration", 0.001, 15);
