@@ -1,12 +1,14 @@
 package io.myriad.apiserver.openapi;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.Varints;
 
 /** A builder for a protobuf message. */
 final class ProtobufMessage {
@@ -19,7 +21,7 @@ final class ProtobufMessage {
         void write(ProtobufMessage into);
     }
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArraySink out = new ByteArraySink();
 
     ProtobufMessage message(int field, Content content) {
         ProtobufMessage inner = new ProtobufMessage();
@@ -39,7 +41,7 @@ final class ProtobufMessage {
     /** Writes a bool field unless it is absent or false. */
     ProtobufMessage flag(int field, JsonNode flag) {
         if (flag.booleanValue(false)) {
-            varint(field << 3 | VARINT);
+            Varints.write(field << 3 | VARINT, out);
             out.write(1);
         }
         return this;
@@ -48,8 +50,8 @@ final class ProtobufMessage {
     /** Writes a varint field unless it is absent. */
     ProtobufMessage integer(int field, JsonNode number) {
         if (number.isNumber()) {
-            varint(field << 3 | VARINT);
-            varint(number.longValue(0));
+            Varints.write(field << 3 | VARINT, out);
+            Varints.write(number.longValue(0), out);
         }
         return this;
     }
@@ -57,9 +59,9 @@ final class ProtobufMessage {
     /** Writes a double field unless it is absent. */
     ProtobufMessage decimal(int field, JsonNode number) {
         if (number.isNumber()) {
-            varint(field << 3 | FIXED_64);
-            out.writeBytes(ByteBuffer.allocate(Double.BYTES).order(ByteOrder.LITTLE_ENDIAN)
-                    .putDouble(number.doubleValue(0)).array());
+            Varints.write(field << 3 | FIXED_64, out);
+            out.write(ByteBuffer.allocate(Double.BYTES).order(ByteOrder.LITTLE_ENDIAN)
+                    .putDouble(number.doubleValue(0)).array(), 0, Double.BYTES);
         }
         return this;
     }
@@ -81,19 +83,10 @@ final class ProtobufMessage {
     }
 
     private ProtobufMessage delimited(int field, byte[] bytes) {
-        varint(field << 3 | LENGTH_DELIMITED);
-        varint(bytes.length);
-        out.writeBytes(bytes);
+        Varints.write(field << 3 | LENGTH_DELIMITED, out);
+        Varints.write(bytes.length, out);
+        out.write(bytes, 0, bytes.length);
         return this;
-    }
-
-    private void varint(long value) {
-        long left = value;
-        while ((left & ~0x7fL) != 0) {
-            out.write((int) (left & 0x7f | 0x80));
-            left >>>= 7;
-        }
-        out.write((int) left);
     }
 
     byte[] bytes() {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;
 import io.myriad.store.wire.Wire;
 
@@ -365,16 +366,7 @@ public final class KeyVersion {
     }
 
     private static int keyLength(byte[] bytes) {
-        int length = 0;
-        int shift = 0;
-        int at = 1;
-        byte next;
-        do {
-            next = bytes[at++];
-            length |= (next & 0x7F) << shift;
-            shift += 7;
-        } while (next < 0);
-        return length;
+        return (int) Varints.get(bytes, 1);
     }
 
     /** The key, without a copy. */

@@ -1,5 +1,7 @@
 package io.myriad.store.wire;
 
+import io.myriad.api.codec.Varints;
+
 /** Sizes and encodings of protocol-buffer wire values. */
 public final class Wire {
 
@@ -15,26 +17,9 @@ public final class Wire {
         return fieldNumber << 3 | wireType;
     }
 
-    /** Returns the size of a value as a varint, 1 to 10 bytes; negative values take 10. */
-    public static int varintSize(long value) {
-        return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
-    }
-
-    /** Writes a varint at {@code position} and returns the position after it. */
-    public static int putVarint(byte[] target, int position, long value) {
-        long rest = value;
-        int at = position;
-        while ((rest & ~0x7FL) != 0) {
-            target[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        target[at++] = (byte) rest;
-        return at;
-    }
-
     /** Size of a varint field with a one-byte tag; 0 if the value is 0, which proto3 leaves out. */
     public static int varintFieldSize(long value) {
-        return value == 0 ? 0 : 1 + varintSize(value);
+        return value == 0 ? 0 : 1 + Varints.size(value);
     }
 
     /** Writes a varint field with a one-byte tag, or nothing when the value is 0. */
@@ -43,12 +28,12 @@ public final class Wire {
             return position;
         }
         target[position] = (byte) tag(fieldNumber, VARINT);
-        return putVarint(target, position + 1, value);
+        return Varints.put(target, position + 1, value);
     }
 
     /** Size of a length-delimited field with a one-byte tag. */
     public static int bytesFieldSize(int length) {
-        return 1 + varintSize(length) + length;
+        return 1 + Varints.size(length) + length;
     }
 
     /** Writes a length-delimited field with a one-byte tag. */
@@ -62,6 +47,6 @@ public final class Wire {
     /** Writes the tag and length of a length-delimited field, one-byte tag. */
     public static int putLengthPrefix(byte[] target, int position, int fieldNumber, int length) {
         target[position] = (byte) tag(fieldNumber, LENGTH_DELIMITED);
-        return putVarint(target, position + 1, length);
+        return Varints.put(target, position + 1, length);
     }
 }

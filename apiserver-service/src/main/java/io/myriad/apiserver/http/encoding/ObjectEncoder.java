@@ -15,6 +15,7 @@ import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufToJson;
 import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
@@ -124,7 +125,7 @@ public final class ObjectEncoder {
         ByteArraySink out = new ByteArraySink((metadata == null ? 0 : metadata.length()) + 8);
         if (metadata != null) {
             out.write(Protobuf.lengthDelimitedTag(METADATA_FIELD));
-            Protobuf.varint(metadata.length(), out);
+            Varints.write(metadata.length(), out);
             out.write(bytes, metadata.offset(), metadata.length());
         }
         return out.toByteArray();

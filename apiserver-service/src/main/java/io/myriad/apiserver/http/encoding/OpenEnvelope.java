@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.Varints;
 
 /**
  * The protobuf envelope ({@code runtime.Unknown}) of one kind, written before and after a message so that large
@@ -28,7 +29,7 @@ public final class OpenEnvelope {
         ByteArraySink out = new ByteArraySink(64);
         out.write(MAGIC, 0, MAGIC.length);
         out.write(Protobuf.lengthDelimitedTag(TYPE_META_FIELD));
-        Protobuf.varint(Protobuf.fieldSize(apiVersion.length) + Protobuf.fieldSize(name.length), out);
+        Varints.write(Protobuf.fieldSize(apiVersion.length) + Protobuf.fieldSize(name.length), out);
         Protobuf.field(API_VERSION_FIELD, apiVersion, out);
         Protobuf.field(KIND_FIELD, name, out);
         this.head = out.toByteArray();
@@ -43,7 +44,7 @@ public final class OpenEnvelope {
     public void begin(long messageLength, ByteSink out) {
         out.write(head, 0, head.length);
         out.write(Protobuf.lengthDelimitedTag(RAW_FIELD));
-        Protobuf.varint(messageLength, out);
+        Varints.write(messageLength, out);
     }
 
     /** Writes the part of the envelope after the message. */

@@ -12,6 +12,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.codec.Varints;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
@@ -175,9 +176,9 @@ public final class WatchFrames {
         }
         Protobuf.field(TYPE_FIELD, name, out);
         out.write(Protobuf.lengthDelimitedTag(OBJECT_FIELD));
-        Protobuf.varint(extension, out);
+        Varints.write(extension, out);
         out.write(Protobuf.lengthDelimitedTag(RAW_FIELD));
-        Protobuf.varint(object, out);
+        Varints.write(object, out);
         around.begin(message.length, out);
         out.write(message, 0, message.length);
         around.end(out);

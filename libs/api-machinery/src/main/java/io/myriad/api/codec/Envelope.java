@@ -51,7 +51,7 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
     }
 
     private static int fieldBytes(int length) {
-        return 1 + ReverseBuffer.varintLength(length) + length;
+        return 1 + Varints.size(length) + length;
     }
 
     /**

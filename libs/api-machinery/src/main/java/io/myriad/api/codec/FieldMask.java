@@ -63,7 +63,7 @@ public final class FieldMask {
                     out.write(data, wire.fieldOffset(), wire.end() - wire.fieldOffset());
                     continue;
                 }
-                FieldSplice.varint(wire.fieldNumber() << 3 | WireReader.LENGTH_DELIMITED, out);
+                Varints.write(wire.fieldNumber() << 3 | WireReader.LENGTH_DELIMITED, out);
                 int start = out.size() + LENGTH_BYTES;
                 out.reserve(LENGTH_BYTES);
                 out.size(start);

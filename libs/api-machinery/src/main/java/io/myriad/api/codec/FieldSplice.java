@@ -38,21 +38,21 @@ final class FieldSplice {
                 break;
             }
         }
-        int growth = tagLength(number) + ReverseBuffer.varintLength(value.length) + value.length - (to - from);
+        int growth = tagLength(number) + Varints.size(value.length) + value.length - (to - from);
         for (int i = around - 1; i >= 0; i--) {
             lengths[i] += growth;
-            growth += ReverseBuffer.varintLength(lengths[i]) - (offsets[i] - lengthOffsets[i]);
+            growth += Varints.size(lengths[i]) - (offsets[i] - lengthOffsets[i]);
         }
         ByteArraySink out = new ByteArraySink(message.length + growth);
         int copied = 0;
         for (int i = 0; i < around; i++) {
             out.write(message, copied, lengthOffsets[i] - copied);
-            varint(lengths[i], out);
+            Varints.write(lengths[i], out);
             copied = offsets[i];
         }
         out.write(message, copied, from - copied);
-        varint(number << 3 | WireReader.LENGTH_DELIMITED, out);
-        varint(value.length, out);
+        Varints.write(number << 3 | WireReader.LENGTH_DELIMITED, out);
+        Varints.write(value.length, out);
         out.write(value, 0, value.length);
         out.write(message, to, message.length - to);
         return out.array().length == out.size() ? out.array() : out.toByteArray();
@@ -69,15 +69,6 @@ final class FieldSplice {
     }
 
     private static int tagLength(int number) {
-        return ReverseBuffer.varintLength((long) number << 3);
-    }
-
-    static void varint(int value, ByteArraySink out) {
-        int rest = value;
-        while (rest > 0x7f) {
-            out.write(rest | 0x80);
-            rest >>>= 7;
-        }
-        out.write(rest);
+        return Varints.size((long) number << 3);
     }
 }

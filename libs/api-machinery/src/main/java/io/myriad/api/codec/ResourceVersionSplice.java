@@ -46,11 +46,11 @@ public final class ResourceVersionSplice {
         }
         int digits = decimalDigits(resourceVersion);
         int metadataLength = metadataTo - metadataFrom - (fieldTo - fieldFrom) + 2 + digits;
-        byte[] out = new byte[metadataField - offset + 1 + ReverseBuffer.varintLength(metadataLength) + metadataLength
+        byte[] out = new byte[metadataField - offset + 1 + Varints.size(metadataLength) + metadataLength
                 + end - metadataTo];
         int at = copy(data, offset, metadataField, out, 0);
         out[at++] = ObjectBytes.METADATA << 3 | WireReader.LENGTH_DELIMITED;
-        at = varint(metadataLength, out, at);
+        at = Varints.put(out, at, metadataLength);
         at = copy(data, metadataFrom, fieldFrom, out, at);
         out[at++] = ObjectBytes.RESOURCE_VERSION << 3 | WireReader.LENGTH_DELIMITED;
         out[at++] = (byte) digits;
@@ -99,17 +99,6 @@ public final class ResourceVersionSplice {
     private static int copy(byte[] source, int from, int to, byte[] into, int at) {
         System.arraycopy(source, from, into, at, to - from);
         return at + to - from;
-    }
-
-    private static int varint(int value, byte[] into, int offset) {
-        int at = offset;
-        int rest = value;
-        while (rest > 0x7f) {
-            into[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        into[at++] = (byte) rest;
-        return at;
     }
 
     /** Returns the number of decimal digits; 0 for the value 0, which means "not set". */

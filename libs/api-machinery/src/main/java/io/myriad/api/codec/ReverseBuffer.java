@@ -39,16 +39,10 @@ final class ReverseBuffer {
     }
 
     void varint(long value) {
-        int length = varintLength(value);
+        int length = Varints.size(value);
         reserve(length);
         start -= length;
-        int at = start;
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            bytes[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        bytes[at] = (byte) rest;
+        Varints.put(bytes, start, value);
     }
 
     void fixed64(long value) {
@@ -71,10 +65,6 @@ final class ReverseBuffer {
 
     void text(String text) {
         raw(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static int varintLength(long value) {
-        return (63 - Long.numberOfLeadingZeros(value | 1)) / 7 + 1;
     }
 
     private void reserve(int length) {
