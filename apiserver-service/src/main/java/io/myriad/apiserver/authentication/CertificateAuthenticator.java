@@ -6,10 +6,11 @@ import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.certificates.CertificateSubject;
 
 /**
@@ -23,7 +24,7 @@ public final class CertificateAuthenticator implements Authenticator {
     private static final int MAX_REMEMBERED = 20_000;
 
     /** Caches users by certificate, since every request on a connection presents the same one. */
-    private final Map<X509Certificate, User> remembered = new ConcurrentHashMap<>();
+    private final Cache<X509Certificate, User> remembered = Caches.withMaximumSize(MAX_REMEMBERED);
 
     @Override
     public @Nullable User authenticate(Credentials credentials) {
@@ -31,15 +32,12 @@ public final class CertificateAuthenticator implements Authenticator {
             return null;
         }
         X509Certificate leaf = credentials.certificates().getFirst();
-        User known = remembered.get(leaf);
+        User known = remembered.getIfPresent(leaf);
         if (known != null) {
             return known;
         }
         User user = read(leaf);
         if (user != null) {
-            if (remembered.size() >= MAX_REMEMBERED) {
-                remembered.clear();
-            }
             remembered.put(leaf, user);
         }
         return user;

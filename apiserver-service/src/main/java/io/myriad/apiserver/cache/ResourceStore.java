@@ -3,15 +3,15 @@ package io.myriad.apiserver.cache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.MalformedException;
 import io.myriad.apiserver.storage.CachedObject;
@@ -36,7 +36,7 @@ final class ResourceStore {
     private final StoredKind kind;
     private final Indexer indexer;
     private final CacheMetrics metrics;
-    private final Map<String, String> namespaces = new ConcurrentHashMap<>();
+    private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
     ResourceStore(KeyValueStore store, StoredKind kind, Indexer indexer, CacheMetrics metrics) {
         this.store = store;
@@ -202,10 +202,6 @@ final class ResourceStore {
     }
 
     private String shared(String namespace) {
-        if (namespaces.size() >= MAX_SHARED_NAMESPACES) {
-            namespaces.clear();
-        }
-        String first = namespaces.putIfAbsent(namespace, namespace);
-        return first == null ? namespace : first;
+        return namespaces.get(namespace, first -> first);
     }
 }

@@ -14,12 +14,15 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+
+import com.github.benmanes.caffeine.cache.Cache;
+
+import io.myriad.api.cache.Caches;
 
 /** Keeps one HTTP client per server name and certificate authorities, so that connections are reused. Thread-safe. */
 public final class HttpsClients {
@@ -37,7 +40,7 @@ public final class HttpsClients {
     public record Server(String host, String authorities, boolean verified) {}
 
     private final Consumer<X509Certificate[]> seen;
-    private final ConcurrentHashMap<Server, HttpClient> clients = new ConcurrentHashMap<>();
+    private final Cache<Server, HttpClient> clients = Caches.withMaximumSize(MAX_CLIENTS);
 
     /** @param seen receives the certificate chains that servers present */
     public HttpsClients(Consumer<X509Certificate[]> seen) {
@@ -46,16 +49,12 @@ public final class HttpsClients {
 
     /** The client for a server. */
     public HttpClient of(Server server) throws IOException {
-        HttpClient known = clients.get(server);
+        HttpClient known = clients.getIfPresent(server);
         if (known != null) {
             return known;
         }
-        if (clients.size() >= MAX_CLIENTS) {
-            clients.clear();
-        }
         HttpClient made = make(server);
-        HttpClient first = clients.putIfAbsent(server, made);
-        return first != null ? first : made;
+        return clients.get(server, absent -> made);
     }
 
     private HttpClient make(Server server) throws IOException {

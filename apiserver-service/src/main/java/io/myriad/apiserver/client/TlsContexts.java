@@ -3,14 +3,16 @@ package io.myriad.apiserver.client;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.cache.Caches;
 
 /** Keeps one TLS context per server name and certificate authorities, so that sessions are reused. Thread-safe. */
 public final class TlsContexts {
@@ -18,7 +20,7 @@ public final class TlsContexts {
     private static final int MAX_CONTEXTS = 256;
 
     private final @Nullable KeyManager credential;
-    private final ConcurrentHashMap<HttpsClients.Server, SSLContext> contexts = new ConcurrentHashMap<>();
+    private final Cache<HttpsClients.Server, SSLContext> contexts = Caches.withMaximumSize(MAX_CONTEXTS);
 
     /** @param credential the client certificate, or null */
     public TlsContexts(@Nullable KeyManager credential) {
@@ -27,11 +29,8 @@ public final class TlsContexts {
 
     /** The context for a server. */
     public SSLContext of(HttpsClients.Server server) throws IOException {
-        SSLContext context = contexts.get(server);
+        SSLContext context = contexts.getIfPresent(server);
         if (context == null) {
-            if (contexts.size() >= MAX_CONTEXTS) {
-                contexts.clear();
-            }
             context = create(server, credential, chain -> {});
             contexts.put(server, context);
         }

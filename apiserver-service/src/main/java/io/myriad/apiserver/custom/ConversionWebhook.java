@@ -1,12 +1,11 @@
 package io.myriad.apiserver.custom;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.cache.Caches;
 import io.myriad.api.value.Uuids;
 import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.client.Endpoint;
@@ -41,14 +41,7 @@ public final class ConversionWebhook {
     private final String definition;
     private final Endpoint endpoint;
     private final String reviewVersion;
-    private final Map<Read, ObjectNode> kept = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Read, ObjectNode> eldest) {
-            return size() > MAX_KEPT;
-        }
-    };
+    private final Cache<Read, ObjectNode> kept = Caches.withMaximumSize(MAX_KEPT);
 
     /** @param conversion the CRD's {@code spec.conversion}, in {@code apiextensions.k8s.io/v1} */
     ConversionWebhook(String definition, JsonNode conversion, Dependencies dependencies) {
@@ -94,12 +87,12 @@ public final class ConversionWebhook {
         return converted;
     }
 
-    private synchronized @Nullable ObjectNode find(Read read) {
-        ObjectNode found = kept.get(read);
+    private @Nullable ObjectNode find(Read read) {
+        ObjectNode found = kept.getIfPresent(read);
         return found == null ? null : found.deepCopy();
     }
 
-    private synchronized void keep(Read read, ObjectNode converted) {
+    private void keep(Read read, ObjectNode converted) {
         kept.put(read, converted);
     }
 

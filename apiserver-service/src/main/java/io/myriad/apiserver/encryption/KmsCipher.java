@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -13,6 +11,7 @@ import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnknownFieldSet;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.apiserver.encryption.KmsPlugin.WrappedKey;
 
 /**
@@ -54,7 +54,7 @@ final class KmsCipher implements ValueCipher {
     private final SecureRandom random;
     private final LongSupplier nanoTime;
     private final ReentrantLock asking = new ReentrantLock();
-    private final Map<WrappedKey, byte[]> remembered = new ConcurrentHashMap<>();
+    private final Cache<WrappedKey, byte[]> remembered = Caches.withMaximumSize(MAX_REMEMBERED);
     private volatile @Nullable Secret current;
     private volatile long nextCheckNanos;
     /** This and the next field are guarded by {@link #asking}. */
@@ -133,15 +133,8 @@ final class KmsCipher implements ValueCipher {
         if (wrapped.encrypted().isEmpty() || wrapped.keyId().isEmpty()) {
             throw new GeneralSecurityException("KMS plugin returned an empty key");
         }
-        remember(wrapped, seed);
+        remembered.put(wrapped, seed);
         return new Secret(seed, wrapped, now);
-    }
-
-    private void remember(WrappedKey wrapped, byte[] secret) {
-        if (remembered.size() >= MAX_REMEMBERED) {
-            remembered.clear();
-        }
-        remembered.put(wrapped, secret);
     }
 
     private AesGcm cipher(byte[] seed, byte[] info) throws GeneralSecurityException {
@@ -168,10 +161,10 @@ final class KmsCipher implements ValueCipher {
     public byte[] decrypt(byte[] stored, int from, byte[] place) throws GeneralSecurityException {
         UnknownFieldSet value = parse(stored, from);
         WrappedKey wrapped = wrapped(value);
-        byte[] secret = remembered.get(wrapped);
+        byte[] secret = remembered.getIfPresent(wrapped);
         if (secret == null) {
             secret = plugin.decrypt(wrapped);
-            remember(wrapped, secret);
+            remembered.put(wrapped, secret);
         }
         byte[] data = KmsPlugin.first(value, DATA).toByteArray();
         if (!value.getField(SECRET_TYPE).getVarintList().contains(SEED)) {

@@ -1,12 +1,12 @@
 package io.myriad.controller.garbagecollector;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.github.benmanes.caffeine.cache.Cache;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 
 /**
- * An LRU cache of owners that are known not to exist, so that their dependents need not each look them up. The key is
+ * A cache of owners that are known not to exist, so that their dependents need not each look them up. The key is
  * the complete reference, not just the UID: a reference with the right UID but a wrong name, kind or namespace finds
  * nothing, and must not cause the deletion of dependents with correct references. UIDs are never reused, so entries
  * never become stale. Thread-safe.
@@ -14,22 +14,15 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 final class AbsentOwners {
     private record Coordinates(String namespace, String apiVersion, String kind, String name, String uid) {}
 
-    private final Map<Coordinates, Boolean> known;
+    private final Cache<Coordinates, Boolean> known;
 
     /** @param max the maximum number of entries */
     AbsentOwners(int max) {
-        this.known = new LinkedHashMap<>(64, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Coordinates, Boolean> eldest) {
-                return size() > max;
-            }
-        };
+        this.known = Caches.withMaximumSize(max);
     }
 
     /** Records an object whose deletion was observed. */
-    synchronized void add(Item gone) {
+    void add(Item gone) {
         known.put(new Coordinates(gone.namespace(), gone.resource().kind().apiVersion(), gone.resource().kind().kind(),
                 gone.name(), gone.uid()), true);
     }
@@ -39,14 +32,14 @@ final class AbsentOwners {
      *
      * @param namespace the namespace of the lookup; empty for cluster-scoped kinds
      */
-    synchronized void add(OwnerReference reference, String namespace) {
+    void add(OwnerReference reference, String namespace) {
         known.put(coordinates(reference, namespace), true);
     }
 
     /** Whether a dependent's owner is known to be absent, in the dependent's namespace or at cluster scope. */
-    synchronized boolean contains(Item dependent, OwnerReference reference) {
-        return known.get(coordinates(reference, "")) != null
-                || known.get(coordinates(reference, dependent.namespace())) != null;
+    boolean contains(Item dependent, OwnerReference reference) {
+        return known.getIfPresent(coordinates(reference, "")) != null
+                || known.getIfPresent(coordinates(reference, dependent.namespace())) != null;
     }
 
     private static Coordinates coordinates(OwnerReference reference, String namespace) {

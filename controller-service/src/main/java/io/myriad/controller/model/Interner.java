@@ -1,6 +1,8 @@
 package io.myriad.controller.model;
 
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.benmanes.caffeine.cache.Cache;
+
+import io.myriad.api.cache.Caches;
 
 /**
  * Deduplicates equal values, such as the labels, owners and tolerations of a ReplicaSet's pods. Its size is bounded;
@@ -9,16 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Interner<T> {
     private static final int VALUES_MAX = 100_000;
 
-    private final ConcurrentHashMap<T, T> values = new ConcurrentHashMap<>();
+    private final Cache<T, T> values = Caches.withMaximumSize(VALUES_MAX);
 
     public T intern(T value) {
-        T known = values.putIfAbsent(value, value);
-        if (known != null) {
-            return known;
-        }
-        if (values.size() > VALUES_MAX) {
-            values.clear();
-        }
-        return value;
+        return values.get(value, first -> first);
     }
 }

@@ -1,13 +1,15 @@
 package io.myriad.hollow.core;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.cache.Caches;
 
 /**
  * Caches the outcomes of pod commands. Each command runs once, on another thread, for all pods that share it. Confined
@@ -22,7 +24,7 @@ final class CommandResults {
     private record Run(Future<?> future, Set<PodWorker> waiting) {}
 
     private final NodeApi api;
-    private final LinkedHashMap<String, CommandEnds> known = new LinkedHashMap<>(16, 0.75f, true);
+    private final Cache<String, CommandEnds> known = Caches.withMaximumSize(KNOWN_MAX);
     private final Map<String, Run> running = new HashMap<>();
 
     CommandResults(NodeApi api) {
@@ -32,7 +34,7 @@ final class CommandResults {
     /** Returns the cached result. On a miss, returns null and notifies the pod when the result is available. */
     @Nullable
     CommandEnds request(PodWorker pod, PodCommands commands) {
-        CommandEnds ends = known.get(commands.key());
+        CommandEnds ends = known.getIfPresent(commands.key());
         if (ends == null) {
             running.computeIfAbsent(commands.key(), key -> new Run(
                     api.runCommands(pod.kubelet().index, pod.pod().namespace(), commands), new LinkedHashSet<>()))
@@ -54,9 +56,6 @@ final class CommandResults {
         CommandEnds ends = result.ends();
         if (ends != null && ends.all().size() <= KNOWN_CONTAINERS_MAX) {
             known.put(result.key(), ends);
-            if (known.size() > KNOWN_MAX) {
-                known.pollFirstEntry();
-            }
         }
         Run run = running.remove(result.key());
         if (run != null) {

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.FieldMask;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
@@ -44,10 +44,10 @@ public final class PodViewReader {
     /** The values derived from a pod's spec and annotations. */
     private record Wanted(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruled, String problem) {}
 
-    private final Map<Object, Object> shared = new ConcurrentHashMap<>();
+    private final Cache<Object, Object> shared = Caches.withMaximumWeight(SHARED_BYTES_MAX,
+            (key, value) -> value.toString().length());
 
     private final SharedParts<Wanted> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
-    private final AtomicLong sharedBytes = new AtomicLong();
     private final BehaviorRules rules;
 
     /** Creates a reader that applies the given behavior rules to new pods. */
@@ -136,15 +136,7 @@ public final class PodViewReader {
 
     @SuppressWarnings("unchecked") // equal values have the same type
     private <T> T share(T value) {
-        Object known = shared.putIfAbsent(value, value);
-        if (known != null) {
-            return (T) known;
-        }
-        if (sharedBytes.addAndGet(value.toString().length()) > SHARED_BYTES_MAX) {
-            sharedBytes.set(0);
-            shared.clear();
-        }
-        return value;
+        return (T) shared.get(value, first -> first);
     }
 
     private static String gateProblem(ObjectView gates, Map<String, String> conditions) {

@@ -36,6 +36,7 @@ final class ReferencedObjects {
     /** An unresolved reference, with the kubelet's message. */
     record Missing(Reference reference, String message) {}
 
+    /** Not a Caffeine cache: an entry that is being read holds the waiting pods and must not be evicted. */
     private final Map<ObjectName, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
     private final NodeApi api;
     private final TimingWheel wheel;

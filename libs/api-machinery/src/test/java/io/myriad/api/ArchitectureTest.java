@@ -26,7 +26,7 @@ class ArchitectureTest {
     static final ArchRule KNOWS_JACKSON_YAML_AND_PATTERNS_ALONE = classes().should().onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.myriad.api..", "java..", "tools.jackson..", "org.yaml.snakeyaml..", "com.google.re2j..",
-                    "org.jspecify.annotations..");
+                    "com.github.benmanes.caffeine..", "org.jspecify.annotations..");
 
     /** An address may be read, but nothing be reached by it. */
     @ArchTest

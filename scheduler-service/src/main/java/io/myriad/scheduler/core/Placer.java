@@ -40,6 +40,7 @@ public final class Placer {
     private final Extenders extenders;
     private final RandomGenerator random;
     private final Map<PodTemplate, PodClass> classes = new IdentityHashMap<>();
+    /** Not a Caffeine cache: classes grow after insertion, and the one in use must never be evicted. */
     private final LinkedHashMap<PodClass, Boolean> byUse = new LinkedHashMap<>(16, 0.75f, true);
     private NodeState[] feasible = new NodeState[64];
     private int[] indexes = new int[64];

@@ -3,7 +3,6 @@ package io.myriad.scheduler.model;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.FieldMask;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
@@ -35,7 +36,7 @@ public final class PodReader {
     private final SharedParts<PodTemplate> known = new SharedParts<>(POD, templateFields(),
             pod -> shared(template(pod)));
     private final Map<PodTemplate, WeakReference<PodTemplate>> templates = new WeakHashMap<>();
-    private final Map<String, String> names = new HashMap<>();
+    private final Cache<String, String> names = Caches.withMaximumSize(NAMES_MAX);
 
     /** Returns the mask of the fields that {@link #template} reads. */
     private static FieldMask templateFields() {
@@ -128,11 +129,7 @@ public final class PodReader {
     }
 
     private String shared(String name) {
-        if (names.size() >= NAMES_MAX) {
-            names.clear();
-        }
-        String known = names.putIfAbsent(name, name);
-        return known == null ? name : known;
+        return names.get(name, first -> first);
     }
 
     /** Reads a string map, such as labels, preserving its order. */

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.cache.Caches;
 
 import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.require;
 
@@ -35,8 +36,8 @@ final class DistributedClaims {
     private final JwtSettings.Issuer issuer;
     private final IssuerClient client;
     private final InstantSource clock;
-    private final Map<String, IssuerKeys> keys = new ConcurrentHashMap<>();
-    private final Map<Source, Resolved> values = new ConcurrentHashMap<>();
+    private final Cache<String, IssuerKeys> keys = Caches.withMaximumSize(MAX_ISSUERS);
+    private final Cache<Source, Resolved> values = Caches.withMaximumSize(MAX_VALUES);
 
     /** @param claim the name of the claim to resolve; empty for none */
     DistributedClaims(String claim, JwtSettings.Issuer issuer, IssuerClient client, InstantSource clock) {
@@ -59,12 +60,9 @@ final class DistributedClaims {
         if (!claims.path(NAMES).has(claim) || source.endpoint.isEmpty()) {
             return;
         }
-        Resolved resolved = values.get(source);
+        Resolved resolved = values.getIfPresent(source);
         if (resolved == null || !clock.instant().isBefore(resolved.until)) {
             resolved = new Resolved(resolve(source), clock.instant().plus(CACHE_TIME));
-            if (values.size() >= MAX_VALUES) {
-                values.clear();
-            }
             values.put(source, resolved);
         }
         claims.set(claim, resolved.value);
@@ -80,10 +78,7 @@ final class DistributedClaims {
         if (token == null) {
             throw new InvalidTokenException("the endpoint of distributed claim " + claim + " returned no token");
         }
-        if (keys.size() >= MAX_ISSUERS) {
-            keys.clear();
-        }
-        ObjectNode claims = token.verify(issuer, keys.computeIfAbsent(token.issuer(), url -> new IssuerKeys(url,
+        ObjectNode claims = token.verify(issuer, keys.get(token.issuer(), url -> new IssuerKeys(url,
                 url.equals(issuer.url()) ? issuer.discovery() : IssuerKeys.discovery(url), client, clock)),
                 clock.instant());
         require(claims.has(claim), "the endpoint of distributed claim " + claim + " did not return it");

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.filter;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import io.myriad.api.cache.Caches;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
@@ -14,9 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,10 +39,10 @@ public final class ClientCertificates {
 
     /** A set of CAs with its cached verification results, which are discarded when the CAs change. */
     private record Trust(List<X509Certificate> authorities, Set<TrustAnchor> anchors,
-            Map<X509Certificate, Result> cache) {
+            Cache<X509Certificate, Result> cache) {
         static Trust in(List<X509Certificate> authorities) {
             return new Trust(authorities, authorities.stream().map(authority -> new TrustAnchor(authority, null))
-                    .collect(Collectors.toUnmodifiableSet()), new ConcurrentHashMap<>());
+                    .collect(Collectors.toUnmodifiableSet()), Caches.withMaximumSize(MAX_CACHED));
         }
     }
 
@@ -75,15 +75,12 @@ public final class ClientCertificates {
             return false;
         }
         long now = clock.millis();
-        Map<X509Certificate, Result> remembered = current.cache;
-        Result known = remembered.get(chain.getFirst());
+        Cache<X509Certificate, Result> remembered = current.cache;
+        Result known = remembered.getIfPresent(chain.getFirst());
         if (known != null && known.isFresh(now)) {
             return known.valid();
         }
         boolean good = build(chain, current.anchors, now);
-        if (remembered.size() >= MAX_CACHED) {
-            remembered.clear();
-        }
         remembered.put(chain.getFirst(), new Result(good, now));
         return good;
     }

@@ -1,20 +1,19 @@
 package io.myriad.api.codec;
 
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.api.schema.ObjectType;
 
 /**
  * Caches a value that is derived from some fields of an object. Objects that are equal in these fields, such as the
- * pods of one controller, share the value, and only the first is decoded. Least recently used values are evicted.
+ * pods of one controller, share the value, and only the first is decoded. Its size is bounded.
  * Thread-safe.
  */
 public final class SharedParts<T> {
@@ -24,9 +23,8 @@ public final class SharedParts<T> {
     private final ObjectType type;
     private final FieldMask part;
     private final Function<JsonNode, T> reader;
-    private final Map<Part, T> kept = new LinkedHashMap<>(16, 0.75f, true);
-    private int keptBytes;
-    /** Reusable buffer for the cache key, since nearly all lookups are hits. Guarded by {@link #kept}. */
+    private final Cache<Part, T> kept = Caches.withMaximumWeight(KEPT_BYTES_MAX, (key, value) -> key.length);
+    /** Reusable buffer for the cache key, since nearly all lookups are hits. Guarded by itself. */
     private final ByteArraySink scratch = new ByteArraySink();
 
     /** A cache key: the first {@code length} bytes of an array. */
@@ -71,31 +69,17 @@ public final class SharedParts<T> {
             return reader.apply(object.view(type).tree());
         }
         Part own;
-        synchronized (kept) {
+        synchronized (scratch) {
             scratch.size(0);
             part.cut(object, scratch);
             Part cut = Part.of(scratch);
-            T known = kept.get(cut);
+            T known = kept.getIfPresent(cut);
             if (known != null) {
                 return known;
             }
             own = cut.copy();
         }
         T made = reader.apply(ProtobufReader.read(own.bytes, 0, own.bytes.length, type));
-        return keep(own, made);
-    }
-
-    private T keep(Part own, T made) {
-        synchronized (kept) {
-            T known = kept.putIfAbsent(own, made);
-            if (known != null) {
-                return known;
-            }
-            keptBytes += own.bytes.length;
-            for (Iterator<Part> eldest = kept.keySet().iterator(); keptBytes > KEPT_BYTES_MAX; eldest.remove()) {
-                keptBytes -= eldest.next().bytes.length;
-            }
-            return made;
-        }
+        return kept.get(own, absent -> made);
     }
 }

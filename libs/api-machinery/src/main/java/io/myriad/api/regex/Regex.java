@@ -1,13 +1,13 @@
 package io.myriad.api.regex;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.LongConsumer;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+
+import io.myriad.api.cache.Caches;
 
 /**
  * A regular expression that a user supplied. RE2J has no limits of its own, so every such pattern is compiled here: its
@@ -23,9 +23,8 @@ public final class Regex {
     /** RE2J reads each character once to match it and twice as context. */
     private static final int READS_PER_CHARACTER = 3;
 
-    /** LRU cache of compiled patterns. Also the lock for {@link #cachedWeight}. */
-    private static final Map<String, Regex> CACHE = new LinkedHashMap<>(16, 0.75f, true);
-    private static long cachedWeight;
+    private static final Cache<String, Regex> CACHE = Caches.withMaximumWeight(MAX_CACHED_WEIGHT,
+            (text, regex) -> Math.toIntExact(regex.weight));
 
     private final Pattern pattern;
     private final long weight;
@@ -42,23 +41,7 @@ public final class Regex {
      * @throws IllegalArgumentException with Go's message if the pattern is malformed or exceeds a limit
      */
     public static Regex compile(String text) {
-        synchronized (CACHE) {
-            Regex cached = CACHE.get(text);
-            if (cached != null) {
-                return cached;
-            }
-        }
-        Regex compiled = compileWithinLimits(text);
-        synchronized (CACHE) {
-            if (CACHE.putIfAbsent(text, compiled) == null) {
-                cachedWeight += compiled.weight;
-            }
-            for (Iterator<Regex> eldest = CACHE.values().iterator(); cachedWeight > MAX_CACHED_WEIGHT;) {
-                cachedWeight -= eldest.next().weight;
-                eldest.remove();
-            }
-        }
-        return compiled;
+        return CACHE.get(text, Regex::compileWithinLimits);
     }
 
     private static Regex compileWithinLimits(String text) {

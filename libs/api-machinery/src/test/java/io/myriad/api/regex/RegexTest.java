@@ -1,5 +1,7 @@
 package io.myriad.api.regex;
 
+import java.util.stream.IntStream;
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -78,9 +80,8 @@ class RegexTest {
     void theCacheIsBounded() {
         Regex first = Regex.compile("first");
         assertThat(Regex.compile("first")).isSameAs(first);
-        for (int i = 0; i < 10; i++) {
-            Regex.compile(i + "a{1000}".repeat(50));
-        }
-        assertThat(Regex.compile("first")).isNotSameAs(first);
+        List<String> large = IntStream.range(0, 10).mapToObj(i -> i + "a{1000}".repeat(50)).toList();
+        List<Regex> compiled = large.stream().map(Regex::compile).toList();
+        assertThat(IntStream.range(0, large.size())).anyMatch(i -> Regex.compile(large.get(i)) != compiled.get(i));
     }
 }

@@ -2,18 +2,18 @@ package io.myriad.control.events;
 
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
+import com.github.benmanes.caffeine.cache.Cache;
+
+import io.myriad.api.cache.Caches;
 
 /**
  * Correlates events, so that a repeating failure does not flood the API server: an identical event increments a count,
  * many events that differ only in their message are aggregated, and a spam filter drops events from a source that
  * exceeds its rate. Rules and limits match client-go's EventCorrelator.
  *
- * <p>Not thread-safe. Its state is held in bounded LRU caches.
+ * <p>Not thread-safe. Its state is held in bounded caches.
  */
 final class EventCorrelator {
     /** Maximum number of entries in each of the caches of events, groups and sources. */
@@ -58,9 +58,9 @@ final class EventCorrelator {
 
     private record Bucket(double tokens, Instant at) {}
 
-    private final Map<Same, Observation> seen = bounded();
-    private final Map<Group, Similar> similar = bounded();
-    private final Map<ObjectReference, Bucket> buckets = bounded();
+    private final Cache<Same, Observation> seen = Caches.withMaximumSize(ENTRIES_MAX);
+    private final Cache<Group, Similar> similar = Caches.withMaximumSize(ENTRIES_MAX);
+    private final Cache<ObjectReference, Bucket> buckets = Caches.withMaximumSize(ENTRIES_MAX);
 
     /** Correlates an event that occurred at the given time. */
     Decision observe(Event event, Instant now) {
@@ -69,7 +69,7 @@ final class EventCorrelator {
         Event shown = combine(group, event, now);
         // An aggregate has its own key, regardless of its latest message.
         Same key = new Same(group, shown == event ? event.message() : COMBINED);
-        Observation before = seen.get(key);
+        Observation before = seen.getIfPresent(key);
         Observation observation = before == null
                 ? new Observation(name(event.about(), now), shown, now, now, 1)
                 : new Observation(before.name, shown, before.first, now, before.count + 1);
@@ -91,7 +91,7 @@ final class EventCorrelator {
     }
 
     private Event combine(Group group, Event event, Instant now) {
-        Similar known = similar.get(group);
+        Similar known = similar.getIfPresent(group);
         if (known == null || now.isAfter(known.last.plusSeconds(SIMILAR_SECONDS))) {
             known = new Similar(new HashSet<>(), now);
         }
@@ -107,7 +107,7 @@ final class EventCorrelator {
     }
 
     private boolean admit(ObjectReference about, Instant now) {
-        Bucket before = buckets.get(about);
+        Bucket before = buckets.getIfPresent(about);
         double tokens = BURST;
         if (before != null) {
             double refilled = (now.toEpochMilli() - before.at.toEpochMilli()) / 1000.0 / REFILL_SECONDS;
@@ -126,16 +126,5 @@ final class EventCorrelator {
     private static ObjectReference anyVersion(ObjectReference about) {
         return new ObjectReference(about.apiVersion(), about.kind(), about.namespace(), about.name(), about.uid(), "",
                 about.fieldPath());
-    }
-
-    private static <K, V extends @Nullable Object> Map<K, V> bounded() {
-        return new LinkedHashMap<>(64, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > ENTRIES_MAX;
-            }
-        };
     }
 }

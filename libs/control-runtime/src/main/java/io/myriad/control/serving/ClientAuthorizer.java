@@ -2,12 +2,12 @@ package io.myriad.control.serving;
 
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
+import io.myriad.api.cache.Caches;
 import io.myriad.certificates.CertificateSubject;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -85,7 +86,7 @@ public final class ClientAuthorizer {
 
     private final Reviews reviews;
     private final LongSupplier nanoTime;
-    private final LinkedHashMap<Question, Known> known = new LinkedHashMap<>();
+    private final Cache<Question, Known> known = Caches.withMaximumSize(KNOWN_MAX);
 
     /** @param client a client that may create TokenReviews and SubjectAccessReviews */
     public ClientAuthorizer(ApiClient client) {
@@ -112,10 +113,7 @@ public final class ClientAuthorizer {
             return Decision.UNKNOWN_CLIENT;
         }
         Question client = new Question(certificate != null ? certificate : String.valueOf(token), access);
-        Known before;
-        synchronized (known) {
-            before = known.get(client);
-        }
+        Known before = known.getIfPresent(client);
         if (before != null && nanoTime.getAsLong() - before.untilNanos < 0) {
             return before.decision;
         }
@@ -127,13 +125,7 @@ public final class ClientAuthorizer {
             log.warn("Failed to authorize a client: {}", e.getMessage());
             return before == null ? Decision.NOT_ANSWERED : before.decision;
         }
-        synchronized (known) {
-            known.remove(client);
-            known.put(client, new Known(decision, nanoTime.getAsLong() + KEPT_NANOS));
-            if (known.size() > KNOWN_MAX) {
-                known.pollFirstEntry();
-            }
-        }
+        known.put(client, new Known(decision, nanoTime.getAsLong() + KEPT_NANOS));
         return decision;
     }
 
