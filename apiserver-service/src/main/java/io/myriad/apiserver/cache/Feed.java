@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.wait.Backoff;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.apiserver.storage.StorageStatus;
@@ -49,8 +50,7 @@ final class Feed implements AutoCloseable {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
-    private static final long CONNECT_MIN_MILLIS = 50;
-    private static final long CONNECT_MAX_MILLIS = 2_000;
+    private static final Backoff CONNECT_BACKOFF = new Backoff(50, 2_000);
     /** How long a read waits before it requests a progress notification, and then between further requests. */
     private static final long FIRST_PROGRESS_MILLIS = 5;
     private static final long NEXT_PROGRESS_MILLIS = 50;
@@ -121,7 +121,7 @@ final class Feed implements AutoCloseable {
 
     /** Retries a store request until it succeeds. Returns null if this watcher is closed first. */
     private <T> @Nullable T retrying(String purpose, Supplier<T> question) {
-        long waitMillis = CONNECT_MIN_MILLIS;
+        long waitMillis = CONNECT_BACKOFF.initialMillis();
         while (!closed) {
             try {
                 return question.get();
@@ -134,7 +134,7 @@ final class Feed implements AutoCloseable {
             } catch (InterruptedException interrupted) {
                 return null;
             }
-            waitMillis = Math.min(2 * waitMillis, CONNECT_MAX_MILLIS);
+            waitMillis = CONNECT_BACKOFF.nextMillis(waitMillis);
         }
         return null;
     }

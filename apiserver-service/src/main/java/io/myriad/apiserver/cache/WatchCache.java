@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.wait.Backoff;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -35,8 +36,7 @@ import io.myriad.apiserver.storage.WatchCursor;
  */
 final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchCache.class);
-    private static final long RELOAD_MIN_MILLIS = 50;
-    private static final long RELOAD_MAX_MILLIS = 5_000;
+    private static final Backoff RELOAD_BACKOFF = new Backoff(50, 5_000);
     private static final int RETRY_AFTER_SECONDS = 1;
     /** The maximum number of attempts of a read that is interrupted by a reinitialization or a compaction. */
     private static final int MAX_READ_ATTEMPTS = 4;
@@ -137,7 +137,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     }
 
     private void fill() {
-        long waitMillis = RELOAD_MIN_MILLIS;
+        long waitMillis = RELOAD_BACKOFF.initialMillis();
         long start = System.nanoTime();
         while (!closed) {
             try {
@@ -169,7 +169,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
             } catch (InterruptedException interrupted) {
                 return;
             }
-            waitMillis = Math.min(2 * waitMillis, RELOAD_MAX_MILLIS);
+            waitMillis = RELOAD_BACKOFF.nextMillis(waitMillis);
         }
     }
 

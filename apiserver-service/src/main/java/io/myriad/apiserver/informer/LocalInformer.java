@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.wait.Backoff;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
@@ -62,7 +63,7 @@ public final class LocalInformer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(LocalInformer.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_RETRY_PAUSE = Duration.ofMinutes(1);
+    private static final Backoff HANDLER_BACKOFF = new Backoff(RETRY_PAUSE.toMillis(), 60_000);
     private static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""));
 
     private final String resource;
@@ -74,7 +75,7 @@ public final class LocalInformer implements AutoCloseable {
     private final Set<Key> known = new HashSet<>();
     /** The latest notification of each object for which the handler has failed. */
     private final Map<Key, Isolated.Step> failed = new HashMap<>();
-    private long retryPauseNanos = RETRY_PAUSE.toNanos();
+    private int retries;
     private long retryAtNanos;
     private volatile boolean closed;
 
@@ -183,16 +184,16 @@ public final class LocalInformer implements AutoCloseable {
         if (closed || Isolated.run(log, "process " + resource + " " + key + ", retrying", notification)) {
             failed.remove(key);
         } else if (failed.put(key, notification) == null) {
-            retryPauseNanos = RETRY_PAUSE.toNanos();
-            retryAtNanos = System.nanoTime() + retryPauseNanos;
+            retries = 0;
+            retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HANDLER_BACKOFF.delayMillis(retries));
         }
     }
 
     private void retryIfDue() {
         if (!failed.isEmpty() && System.nanoTime() - retryAtNanos >= 0) {
             Map.copyOf(failed).forEach(this::deliver);
-            retryPauseNanos = Math.min(2 * retryPauseNanos, MAX_RETRY_PAUSE.toNanos());
-            retryAtNanos = System.nanoTime() + retryPauseNanos;
+            retries++;
+            retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HANDLER_BACKOFF.delayMillis(retries));
         }
     }
 

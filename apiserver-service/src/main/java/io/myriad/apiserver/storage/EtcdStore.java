@@ -20,6 +20,7 @@ import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.LeaseGrantRequest;
@@ -40,8 +41,7 @@ import io.myriad.store.api.WatchGrpc;
  * outage of the store.
  */
 public final class EtcdStore implements KeyValueStore {
-    private static final long RETRY_MIN_MILLIS = 10;
-    private static final long RETRY_MAX_MILLIS = 250;
+    private static final Backoff RETRY_BACKOFF = new Backoff(10, 250);
     private static final long CLOSE_MILLIS = 1_000;
     /** The timeout after which a single-key read or a lease grant is retried on another member. */
     private static final long SMALL_CALL_MILLIS = 3_000;
@@ -245,7 +245,7 @@ public final class EtcdStore implements KeyValueStore {
      */
     private <T> T retrying(long attemptMillis, LongFunction<T> attempt) {
         long startNanos = System.nanoTime();
-        long waitMillis = RETRY_MIN_MILLIS;
+        long waitMillis = RETRY_BACKOFF.initialMillis();
         while (true) {
             long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             try {
@@ -256,7 +256,7 @@ public final class EtcdStore implements KeyValueStore {
                     throw failure;
                 }
                 pause(waitMillis, failure);
-                waitMillis = Math.min(2 * waitMillis, RETRY_MAX_MILLIS);
+                waitMillis = RETRY_BACKOFF.nextMillis(waitMillis);
             }
         }
     }

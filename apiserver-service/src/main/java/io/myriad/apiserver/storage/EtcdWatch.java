@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.store.api.WatchCreateRequest;
 import io.myriad.store.api.WatchGrpc;
@@ -37,14 +38,12 @@ final class EtcdWatch implements KeyValueStore.Watch {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdWatch.class);
     private static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader",
             Metadata.ASCII_STRING_MARSHALLER);
-    private static final long REOPEN_MIN_MILLIS = 20;
-    private static final long REOPEN_MAX_MILLIS = 2_000;
+    private static final Backoff REOPEN_BACKOFF = new Backoff(20, 2_000);
     /**
      * A stream that does not answer a progress request within this time is considered dead and is reopened. The timeout
      * doubles for each consecutive dead stream, so that a slow machine can still establish one.
      */
-    static final long STALL_MIN_MILLIS = 5_000;
-    private static final long STALL_MAX_MILLIS = 80_000;
+    static final Backoff STALL_BACKOFF = new Backoff(5_000, 80_000);
     private static final long NEVER = Long.MIN_VALUE;
 
     private final WatchGrpc.WatchStub stub;
@@ -60,8 +59,8 @@ final class EtcdWatch implements KeyValueStore.Watch {
     /** Whether any stream of this watch has been established yet. */
     private boolean begun;
     private boolean closed;
-    private long reopenMillis = REOPEN_MIN_MILLIS;
-    private long stallMillis = STALL_MIN_MILLIS;
+    private long reopenMillis = REOPEN_BACKOFF.initialMillis();
+    private long stallMillis = STALL_BACKOFF.initialMillis();
 
     EtcdWatch(WatchGrpc.WatchStub stub, String start, String end, long fromRevision, Executor executor,
             KeyValueStore.Listener listener, ScheduledExecutorService timer, LongSupplier nanoTime) {
@@ -101,7 +100,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         } catch (RejectedExecutionException storeClosed) {
             closed = true;
         }
-        reopenMillis = Math.min(2 * reopenMillis, REOPEN_MAX_MILLIS);
+        reopenMillis = REOPEN_BACKOFF.nextMillis(reopenMillis);
     }
 
     @Override
@@ -114,7 +113,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         if (stream.askedNanos != NEVER && now - stream.askedNanos > TimeUnit.MILLISECONDS.toNanos(stallMillis)) {
             stream.cancel("no progress");
             reopen(stream, "no response for " + stallMillis + " ms");
-            stallMillis = Math.min(2 * stallMillis, STALL_MAX_MILLIS);
+            stallMillis = STALL_BACKOFF.nextMillis(stallMillis);
             return;
         }
         if (stream.askedNanos == NEVER) {
@@ -137,7 +136,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
             return false;
         }
         stream.askedNanos = NEVER;
-        stallMillis = STALL_MIN_MILLIS;
+        stallMillis = STALL_BACKOFF.initialMillis();
         return true;
     }
 
@@ -145,7 +144,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
     private synchronized boolean live() {
         boolean resumed = begun;
         begun = true;
-        reopenMillis = REOPEN_MIN_MILLIS;
+        reopenMillis = REOPEN_BACKOFF.initialMillis();
         return resumed;
     }
 

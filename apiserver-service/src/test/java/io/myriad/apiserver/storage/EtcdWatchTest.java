@@ -82,10 +82,10 @@ class EtcdWatchTest {
     void aSlowStoreIsGivenMoreTimeWithEachStream() throws Exception {
         watch.requestProgress();
         streams.take();
-        passWithReaders(EtcdWatch.STALL_MIN_MILLIS + 1_000);
+        passWithReaders(EtcdWatch.STALL_BACKOFF.initialMillis() + 1_000);
         StreamObserver<WatchResponse> second = streams.take(); // the first one counts as dead
         watch.requestProgress();
-        passWithReaders(EtcdWatch.STALL_MIN_MILLIS + 1_000);
+        passWithReaders(EtcdWatch.STALL_BACKOFF.initialMillis() + 1_000);
         second.onNext(WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(9)).build());
         assertThat(progress).containsExactly(9L);
         assertThat(streams).isEmpty();

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.informer.ObjectKey;
 
 /**
@@ -12,8 +13,8 @@ import io.myriad.control.informer.ObjectKey;
  * resets when the DaemonSet's generation changes. Thread-safe, provided that one worker at a time handles a DaemonSet.
  */
 final class FailureBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration MAX = Duration.ofMinutes(15);
+    private static final Backoff BACKOFF = new Backoff(1_000, MAX.toMillis());
 
     private record Delay(Instant since, Duration length) {}
 
@@ -53,8 +54,8 @@ final class FailureBackoff {
                 nextMillis = nextMillis == 0 ? left : Math.min(nextMillis, left);
                 return false;
             }
-            Duration length = delay == null ? FIRST : delay.length.multipliedBy(2);
-            byNode.put(node, new Delay(now, length.compareTo(MAX) > 0 ? MAX : length));
+            long millis = BACKOFF.nextMillis(delay == null ? 0 : delay.length.toMillis());
+            byNode.put(node, new Delay(now, Duration.ofMillis(millis)));
             return true;
         }
 

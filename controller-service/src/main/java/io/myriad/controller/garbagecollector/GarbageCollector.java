@@ -24,6 +24,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -64,7 +65,7 @@ public final class GarbageCollector implements Controller {
      * The first rediscovery delay after a new kind is defined. API servers need a moment to serve it, so retries back
      * off from here.
      */
-    private static final long DISCOVERY_SOON_MILLIS = 250;
+    private static final Backoff REDISCOVERY_BACKOFF = new Backoff(250, DISCOVERY_MILLIS);
     private static final long DISCOVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int ABSENT_OWNERS_MAX = 10_000;
     private static final int UNKNOWN_KINDS_MAX = 1_000;
@@ -158,12 +159,12 @@ public final class GarbageCollector implements Controller {
             enqueue(graph.everythingOpen());
         }
         long next = discoveryMillis;
-        discoveryMillis = Math.min(2 * next, DISCOVERY_MILLIS);
+        discoveryMillis = REDISCOVERY_BACKOFF.nextMillis(next);
         return next;
     }
 
     private void definitionChanged() {
-        discoveryMillis = DISCOVERY_SOON_MILLIS;
+        discoveryMillis = REDISCOVERY_BACKOFF.initialMillis();
         discoveryLoop.enqueue(DISCOVERY_KEY);
     }
 

@@ -8,13 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.Resources;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.control.queue.Reconciler;
-import io.myriad.control.queue.WorkQueue;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
@@ -36,7 +36,7 @@ public final class JobController implements Controller {
      */
     private static final long READINESS_MILLIS = 1000;
     /** Caps the retry backoff, so that a Job blocked by a quota starts within a minute once there is room. */
-    private static final WorkQueue.Retry RETRY = new WorkQueue.Retry(5, 60_000);
+    private static final Backoff RETRY = new Backoff(5, 60_000);
 
     private final Informer<CachedObject> jobs;
     private final JobMetrics metrics;

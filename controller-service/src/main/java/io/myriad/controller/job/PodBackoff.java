@@ -6,6 +6,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 
@@ -17,8 +18,7 @@ import io.myriad.controller.model.Pod;
  */
 record PodBackoff(int failures, @Nullable Instant last) {
     static final PodBackoff NONE = new PodBackoff(0, null);
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
 
     /** Returns the backoff updated with newly finished pods. */
     PodBackoff after(List<Pod> succeeded, List<Pod> failed) {
@@ -37,11 +37,7 @@ record PodBackoff(int failures, @Nullable Instant last) {
         if (failures == 0 || last == null) {
             return 0;
         }
-        long millis = FIRST.toMillis();
-        for (int i = 1; i < failures && millis < LONGEST.toMillis(); i++) {
-            millis *= 2;
-        }
-        return Math.max(0, Duration.between(now, last).toMillis() + Math.min(millis, LONGEST.toMillis()));
+        return Math.max(0, Duration.between(now, last).toMillis() + BACKOFF.delayMillis(failures - 1));
     }
 
     /** Returns the backoff of an index, given its last failed pod. */

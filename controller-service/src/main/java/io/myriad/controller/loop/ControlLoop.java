@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
@@ -34,7 +35,7 @@ public final class ControlLoop<K> implements Controller {
 
     private final String name;
     private final int workerCount;
-    private final WorkQueue.Retry retry;
+    private final Backoff retry;
     private final Supplier<? extends Collection<K>> everything;
     private final Reconciler<K> reconciler;
     private final BiConsumer<K, Throwable> onDefect;
@@ -51,7 +52,7 @@ public final class ControlLoop<K> implements Controller {
      */
     public ControlLoop(ControllerContext context, int workerCount, Supplier<? extends Collection<K>> everything,
             Reconciler<K> reconciler) {
-        this(context, workerCount, WorkQueue.Retry.DEFAULT, everything, reconciler, (key, failure) -> {});
+        this(context, workerCount, WorkQueue.DEFAULT_BACKOFF, everything, reconciler, (key, failure) -> {});
     }
 
     /**
@@ -59,17 +60,17 @@ public final class ControlLoop<K> implements Controller {
      */
     public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
             Reconciler<ObjectKey> reconciler) {
-        return over(objects, context, workerCount, WorkQueue.Retry.DEFAULT, reconciler);
+        return over(objects, context, workerCount, WorkQueue.DEFAULT_BACKOFF, reconciler);
     }
 
     /** Creates a loop over an informer's objects with a custom retry backoff. */
     public static ControlLoop<ObjectKey> over(Informer<?> objects, ControllerContext context, int workerCount,
-            WorkQueue.Retry retry,
+            Backoff retry,
             Reconciler<ObjectKey> reconciler) {
         return new ControlLoop<>(context, workerCount, retry, objects::keys, reconciler, objects::reportFailure);
     }
 
-    private ControlLoop(ControllerContext context, int workerCount, WorkQueue.Retry retry,
+    private ControlLoop(ControllerContext context, int workerCount, Backoff retry,
             Supplier<? extends Collection<K>> everything, Reconciler<K> reconciler, BiConsumer<K, Throwable> onDefect) {
         this.onDefect = onDefect;
         this.name = context.name();

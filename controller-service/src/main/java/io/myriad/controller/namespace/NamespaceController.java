@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -43,9 +44,7 @@ import io.myriad.controller.model.Pod;
 public final class NamespaceController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(NamespaceController.class);
     private static final String FINALIZER = "kubernetes";
-    private static final long FIRST_DELAY_MILLIS = 250;
-    private static final long DELAY_MAX_MILLIS = 15_000;
-    private static final int DOUBLINGS_MAX = 6;
+    private static final Backoff BACKOFF = new Backoff(250, 15_000);
 
     /**
      * The deletion progress of a namespace: its start time, the number of attempts without progress, and the remaining
@@ -105,9 +104,9 @@ public final class NamespaceController implements LoopController {
         }
         report(key, emptying);
         int left = emptying.objectsLeft();
-        int vain = left < known.left ? 0 : Math.min(known.vain + 1, DOUBLINGS_MAX);
+        int vain = left < known.left ? 0 : known.vain + 1;
         progress.put(key, new Progress(known.startedNanos, vain, left));
-        return Math.min(DELAY_MAX_MILLIS, FIRST_DELAY_MILLIS << vain);
+        return BACKOFF.delayMillis(vain);
     }
 
     // ---- content deletion

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.wait.Backoff;
 
 /**
  * The state machine of a simulated pod's containers, from creation to termination.
@@ -31,8 +32,7 @@ final class PodContainers {
     /** The delay after which a kubelet syncs a pod again whose containers have exited or failed to start. */
     private static final long SYNC_MILLIS = 1_000;
     /** The initial backoff for container restarts and image pulls. It doubles after each failure. */
-    private static final int BACK_OFF_SECONDS = 10;
-    private static final int BACK_OFF_MAX_SECONDS = 300;
+    private static final Backoff RESTART_BACKOFF = new Backoff(10_000, 300_000);
 
     private final PodWorker worker;
     private State state = State.CREATING;
@@ -398,7 +398,7 @@ final class PodContainers {
         }
         state = State.CRASHED;
         containers = ended;
-        if (ended.started().plusSeconds(2 * BACK_OFF_MAX_SECONDS).isBefore(ended.finished())) {
+        if (ended.started().plusMillis(2 * RESTART_BACKOFF.maxMillis()).isBefore(ended.finished())) {
             backOffSeconds = 0;
         }
         worker.report();
@@ -436,7 +436,7 @@ final class PodContainers {
     }
 
     private int longerBackOff() {
-        return backOffSeconds == 0 ? BACK_OFF_SECONDS : Math.min(2 * backOffSeconds, BACK_OFF_MAX_SECONDS);
+        return (int) (RESTART_BACKOFF.nextMillis(backOffSeconds * 1000L) / 1000);
     }
 
     /** Kills the containers because the whole pod has failed. */

@@ -12,6 +12,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
@@ -56,8 +57,7 @@ public final class SchedulingQueue {
      */
     public record Refusal(String profile, Plugin plugin) {}
 
-    private final long firstRestMillis;
-    private final long longestRestMillis;
+    private final Backoff podBackoff;
     private final Listener listener;
     private final Map<String, QueuedPod> known = new HashMap<>();
     private final PodHeap active = new PodHeap(BY_PRIORITY);
@@ -71,8 +71,7 @@ public final class SchedulingQueue {
      * @param longestRestMillis how long it backs off at most
      */
     public SchedulingQueue(long firstRestMillis, long longestRestMillis, Listener listener) {
-        this.firstRestMillis = firstRestMillis;
-        this.longestRestMillis = longestRestMillis;
+        this.podBackoff = new Backoff(firstRestMillis, longestRestMillis);
         this.listener = listener;
     }
 
@@ -151,7 +150,7 @@ public final class SchedulingQueue {
         queued.failedByError = byError;
         queued.sinceMillis = nowMillis;
         queued.restedMillis = nowMillis
-                + Math.min(firstRestMillis << Math.min(queued.failures - 1, 10), longestRestMillis);
+                + podBackoff.delayMillis(queued.failures - 1);
         queued.rejectedBy.clear();
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.wait.Backoff;
 
 /**
  * One request with its retries. It is retried if the server rejected it because of load (429, or a response with
@@ -17,8 +18,7 @@ import io.myriad.api.StatusException;
  * by the request's timeout, which starts when the {@link ConcurrencyLimit} admits it.
  */
 final class Exchange implements ConcurrencyLimit.Request {
-    private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long DELAY_MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Backoff BACKOFF = new Backoff(50, 5_000);
 
     private final Transport transport;
     private final ApiRequest request;
@@ -149,7 +149,6 @@ final class Exchange implements ConcurrencyLimit.Request {
 
     /** Returns the exponential backoff. Half of it is random, so that clients do not retry in lockstep. */
     private long backoffNanos() {
-        long ceiling = Math.min(DELAY_MAX_NANOS, FIRST_DELAY_NANOS << Math.min(retries, 10));
-        return ceiling / 2 + transport.random.nextLong(ceiling / 2 + 1);
+        return BACKOFF.jitteredNanos(retries, 0.5, transport.random);
     }
 }

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.value.ResourceVersions;
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -89,6 +90,7 @@ final class Reflector implements AutoCloseable {
     private final Selection selection;
     private final Timing timing;
     private final Backoff backoff;
+    private int retries;
     private final List<Sink> sinks = new CopyOnWriteArrayList<>();
     final LongAdder lists = new LongAdder();
     final LongAdder watches = new LongAdder();
@@ -106,7 +108,7 @@ final class Reflector implements AutoCloseable {
         this.path = path;
         this.selection = selection;
         this.timing = timing;
-        this.backoff = new Backoff(timing.backoffFirstMillis, timing.backoffMaxMillis, timing.random);
+        this.backoff = new Backoff(timing.backoffFirstMillis, timing.backoffMaxMillis);
     }
 
     /** Adds a sink. Must be called before {@link #start}. */
@@ -161,7 +163,7 @@ final class Reflector implements AutoCloseable {
 
     private void pause() {
         failures.increment();
-        timing.afterNanos.accept(backoff.nextNanos(), this::proceed);
+        timing.afterNanos.accept(backoff.jitteredNanos(retries++, 0.5, timing.random), this::proceed);
     }
 
     // ---- paginated lists
@@ -269,7 +271,7 @@ final class Reflector implements AutoCloseable {
             }
             if (!useful) {
                 useful = true;
-                backoff.reset();
+                retries = 0;
             }
             if (listing) {
                 initial(type, object);

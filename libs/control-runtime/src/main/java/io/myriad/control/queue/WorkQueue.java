@@ -13,6 +13,8 @@ import java.util.stream.DoubleStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
+
 /**
  * A rate-limited work queue with client-go's semantics: each key is queued at most once, and is never processed by two
  * workers at a time.
@@ -51,20 +53,12 @@ public final class WorkQueue<K> {
 
     private record Delayed<K>(K key, long dueNanos, long sequence) {}
 
-    /**
-     * The exponential backoff of retries.
-     *
-     * @param firstMillis the delay after the first failure
-     * @param maxMillis the maximum delay
-     */
-    public record Retry(long firstMillis, long maxMillis) {
-        /** Starts at 5 ms like client-go's default, but is capped at 5 minutes instead of 1000 s. */
-        public static final Retry DEFAULT = new Retry(5, 300_000);
-    }
+    /** The backoff of client-go's controllers, but limited to 5 minutes instead of 1,000 seconds. */
+    public static final Backoff DEFAULT_BACKOFF = new Backoff(5, 300_000);
 
     private final String name;
     private final int keysMax;
-    private final Retry retry;
+    private final Backoff retry;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final QueueMetrics metrics;
@@ -95,7 +89,7 @@ public final class WorkQueue<K> {
      * @param nanoTime a monotonic clock
      * @param random the source of retry jitter
      */
-    public WorkQueue(String name, int keysMax, Retry retry, LongSupplier nanoTime, RandomGenerator random,
+    public WorkQueue(String name, int keysMax, Backoff retry, LongSupplier nanoTime, RandomGenerator random,
             QueueMetrics metrics) {
         this.name = name;
         this.keysMax = keysMax;
@@ -150,12 +144,8 @@ public final class WorkQueue<K> {
         lock.lock();
         try {
             int count = failures.merge(key, 1, Integer::sum);
-            long ceiling = count >= 30
-                    ? retry.maxMillis
-                    : Math.min(retry.maxMillis, retry.firstMillis << Math.min(count - 1, 30));
-            long ceilingNanos = TimeUnit.MILLISECONDS.toNanos(ceiling);
             metrics.retried();
-            delay(key, ceilingNanos - random.nextLong(ceilingNanos / 4 + 1));
+            delay(key, retry.jitteredNanos(count - 1, 0.25, random));
         } finally {
             lock.unlock();
         }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.wait.Backoff;
 import io.myriad.control.FakeClock;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +31,7 @@ class WorkQueueTest {
     private final WorkQueue<String> queue = queue(WorkQueue.KEYS_MAX_DEFAULT);
 
     private WorkQueue<String> queue(int keysMax) {
-        return new WorkQueue<>("test", keysMax, WorkQueue.Retry.DEFAULT, clock, new Random(1),
+        return new WorkQueue<>("test", keysMax, WorkQueue.DEFAULT_BACKOFF, clock, new Random(1),
                 new QueueMetrics("test" + keysMax, registry));
     }
 
@@ -194,7 +195,7 @@ class WorkQueueTest {
     @Test
     void delayedKeysWakeFewOfManyWorkers() throws Exception {
         AtomicInteger clockReads = new AtomicInteger();
-        WorkQueue<String> real = new WorkQueue<>("delayed", 1000, WorkQueue.Retry.DEFAULT, () -> {
+        WorkQueue<String> real = new WorkQueue<>("delayed", 1000, WorkQueue.DEFAULT_BACKOFF, () -> {
             clockReads.incrementAndGet();
             return System.nanoTime();
         }, new Random(1), new QueueMetrics("delayed", registry));
@@ -216,7 +217,8 @@ class WorkQueueTest {
 
     @Test
     void workersReconcileEveryKeyAndNoneTwiceAtATime() throws Exception {
-        WorkQueue<String> real = new WorkQueue<>("real", 1000, WorkQueue.Retry.DEFAULT, System::nanoTime, new Random(1),
+        WorkQueue<String> real = new WorkQueue<>("real", 1000, WorkQueue.DEFAULT_BACKOFF, System::nanoTime,
+                new Random(1),
                 new QueueMetrics("real", registry));
         Set<String> running = new HashSet<>();
         AtomicInteger overlaps = new AtomicInteger();
@@ -256,7 +258,7 @@ class WorkQueueTest {
 
     @Test
     void failuresAreTriedAgain() throws Exception {
-        WorkQueue<String> real = new WorkQueue<>("real", 10, new WorkQueue.Retry(1, 5), System::nanoTime, new Random(1),
+        WorkQueue<String> real = new WorkQueue<>("real", 10, new Backoff(1, 5), System::nanoTime, new Random(1),
                 new QueueMetrics("failing", registry));
         AtomicInteger attempts = new AtomicInteger();
         List<String> defects = new CopyOnWriteArrayList<>();
@@ -279,7 +281,7 @@ class WorkQueueTest {
 
     @Test
     void stoppingWaitsForWorkThatIsGoingOnAndInterruptsItAfterTheGrace() throws Exception {
-        WorkQueue<String> real = new WorkQueue<>("real", 10, WorkQueue.Retry.DEFAULT, System::nanoTime, new Random(1),
+        WorkQueue<String> real = new WorkQueue<>("real", 10, WorkQueue.DEFAULT_BACKOFF, System::nanoTime, new Random(1),
                 new QueueMetrics("stopping", registry));
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
