@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.StatusReason;
 import io.myriad.cli.api.Management;
 import io.myriad.cli.api.NodeCount;
 import io.myriad.cli.cluster.AdminClients;
@@ -35,9 +34,6 @@ import io.myriad.cli.process.Supervisor;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.ApiRequest;
-import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 
@@ -104,6 +100,9 @@ final class Lifecycle {
                 }
             }
         });
+        if (waitLimit.isPositive() && cluster.size().nodes() > 0) {
+            Thread.ofPlatform().daemon().name("client-warm-up").start(this::warmUpClient);
+        }
         awaitReady(exits, waitLimit);
     }
 
@@ -126,6 +125,18 @@ final class Lifecycle {
             return null;
         });
         Thread.ofPlatform().daemon().name("user-certificate").start(user);
+    }
+
+    /** Initializes Netty and TLS while the services start, so that waiting for the nodes does not pay for it. */
+    private void warmUpClient() {
+        try {
+            awaitUser();
+            try (ApiClient client = AdminClients.of(cluster)) {
+                NodeCount.of(client);
+            }
+        } catch (IOException | InterruptedException | StatusException | TransportException e) {
+            // Usually the API server does not listen yet. Real failures are reported by the requests that follow.
+        }
     }
 
     private void startProcesses(boolean moved) throws IOException {
@@ -430,7 +441,7 @@ final class Lifecycle {
                             + " and 'myriad start'.");
         }
         if (nodes < cluster.size().nodes()) {
-            next.deleteNodesFrom(nodes);
+            SurplusNodes.delete(resized, progress);
         }
     }
 
@@ -453,42 +464,6 @@ final class Lifecycle {
             }
             return "";
         });
-    }
-
-    /** Deletes the Nodes that are no longer simulated, as an administrator would after decommissioning machines. */
-    private void deleteNodesFrom(int first) throws IOException, InterruptedException {
-        try (ApiClient client = AdminClients.of(cluster)) {
-            List<String> gone = NodeCount.names(client).stream().filter(name -> isBeyond(name, first)).toList();
-            if (!gone.isEmpty()) {
-                progress.step("Deleting " + nodes(gone.size()), step -> {
-                    for (String name : gone) {
-                        deleteNode(client, name);
-                    }
-                    return "";
-                });
-            }
-        }
-    }
-
-    private static void deleteNode(ApiClient client, String name) {
-        try {
-            client.send(ApiRequest.of("DELETE", ApiPath.of(Resources.NODES).named(name).text()));
-        } catch (StatusException e) {
-            if (e.status().reason() != StatusReason.NOT_FOUND) {
-                throw e;
-            }
-        }
-    }
-
-    private static boolean isBeyond(String node, int first) {
-        if (!node.startsWith(Cluster.NODE_NAME_PREFIX)) {
-            return false;
-        }
-        try {
-            return Integer.parseInt(node.substring(Cluster.NODE_NAME_PREFIX.length())) >= first;
-        } catch (NumberFormatException notOurs) {
-            return false;
-        }
     }
 
     /** Describes the cluster, such as "store, API server, controllers, scheduler and 10 nodes". */
