@@ -5,6 +5,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -161,7 +162,7 @@ record Definition(ObjectNode object) {
                 return condition;
             }
         }
-        return object.path("status").path("none");
+        return MissingNode.getInstance();
     }
 
     boolean isTrue(String conditionType) {

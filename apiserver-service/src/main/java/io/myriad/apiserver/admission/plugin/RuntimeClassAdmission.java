@@ -6,6 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -85,7 +86,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
             return;
         }
         ObjectNode found = find(pod, attributes.name());
-        JsonNode overhead = found == null ? pod.path("spec").path("none") : found.path("overhead").path("podFixed");
+        JsonNode overhead = found == null ? MissingNode.getInstance() : found.path("overhead").path("podFixed");
         if (overhead.isEmpty()) {
             throw forbidden(attributes.name(), "Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }

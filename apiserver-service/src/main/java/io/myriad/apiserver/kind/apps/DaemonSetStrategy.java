@@ -72,9 +72,6 @@ public final class DaemonSetStrategy implements Strategy {
     @Override
     public void prepareForCreate(ObjectNode object) {
         object.remove("status");
-        if (object.path("spec") instanceof ObjectNode spec) {
-            spec.remove("templateGeneration");
-        }
         Defaults.object(Defaults.object(object, "metadata"), "annotations").put(TEMPLATE_GENERATION,
                 Long.toString(generation(templateGeneration(object))));
     }
