@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.KeyManager;
 
-import com.google.common.net.InetAddresses;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +26,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.ApiserverOptions.AuthorizationMode;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
@@ -405,7 +405,7 @@ final class ApiserverRuntime implements Service {
             case LEASE -> {
                 if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
                     ServerEndpoints published = new ServerEndpoints(store, options.store().prefix() + "/",
-                            InetAddresses.toAddrString(address), HostAddress.isForwarded(address),
+                            IpAddresses.format(address), HostAddress.isForwarded(address),
                             port == 0 ? server.port() : port, schema, lookup, writer);
                     announcements.add(published);
                     published.start();

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-import com.google.common.net.InetAddresses;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,6 +15,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.storage.ObjectLookup;
 
@@ -97,13 +97,13 @@ public final class AddressObjects implements AddressAllocator {
     }
 
     private boolean isInRange(String text) {
-        InetAddress address = InetAddresses.forString(text);
+        InetAddress address = IpAddresses.parse(text);
         return first(range -> Optional.of(range).filter(one -> one.contains(address))).isPresent();
     }
 
     /** Returns the canonical form of an address, which is the name of its IPAddress object. */
     private static String canonical(String address) {
-        return InetAddresses.toAddrString(InetAddresses.forString(address));
+        return IpAddresses.format(IpAddresses.parse(address));
     }
 
     private boolean create(String address, String namespace, String service) {

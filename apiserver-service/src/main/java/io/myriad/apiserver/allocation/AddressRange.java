@@ -6,16 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-import com.google.common.net.InetAddresses;
+import io.myriad.api.value.Cidr;
 
 /**
  * The usable addresses of a Service CIDR: all except the network address and, for IPv4, the broadcast address. Static
  * allocations tend to use low addresses, so dynamic ones prefer the upper band (KEP-3070).
- *
- * @param base the network address as a number
- * @param bytes 4 or 16
  */
-public record AddressRange(BigInteger base, int bytes, int prefixLength) {
+public record AddressRange(Cidr network) {
     private static final int BAND_MIN = 16;
     private static final int BAND_MAX = 256;
     private static final int MIN_HOST_BITS = 3;
@@ -26,17 +23,7 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
      * @throws IllegalArgumentException if it is malformed
      */
     public static AddressRange parse(String cidr) {
-        int slash = cidr.indexOf('/');
-        if (cidr.matches("[0-9a-fA-F:.]+/\\d{1,3}") && InetAddresses.isInetAddress(cidr.substring(0, slash))) {
-            byte[] address = InetAddresses.forString(cidr.substring(0, slash)).getAddress();
-            int prefixLength = Integer.parseInt(cidr.substring(slash + 1));
-            int hostBits = address.length * Byte.SIZE - prefixLength;
-            if (hostBits >= 0) {
-                return new AddressRange(new BigInteger(1, address).shiftRight(hostBits).shiftLeft(hostBits),
-                        address.length, prefixLength);
-            }
-        }
-        throw new IllegalArgumentException("invalid CIDR: " + cidr);
+        return new AddressRange(Cidr.parse(cidr));
     }
 
     /**
@@ -50,7 +37,7 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
         if (ranges.size() > 2) {
             throw new IllegalArgumentException("must not contain more than two entries");
         }
-        if (ranges.size() == 2 && ranges.getFirst().bytes == ranges.getLast().bytes) {
+        if (ranges.size() == 2 && ranges.getFirst().family().equals(ranges.getLast().family())) {
             throw new IllegalArgumentException("the two entries must be of different IP families");
         }
         for (AddressRange range : ranges) {
@@ -63,20 +50,20 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
 
     /** The range in canonical CIDR form. */
     public String cidr() {
-        return address(0) + "/" + prefixLength;
+        return network.toString();
     }
 
     /** {@code IPv4} or {@code IPv6}. */
     public String family() {
-        return bytes == 4 ? "IPv4" : "IPv6";
+        return network.isIpv4() ? "IPv4" : "IPv6";
     }
 
     private int hostBits() {
-        return bytes * Byte.SIZE - prefixLength;
+        return network.bits() - network.prefix();
     }
 
     private BigInteger usable() {
-        return BigInteger.ONE.shiftLeft(hostBits()).subtract(BigInteger.valueOf(bytes == 4 ? 2 : 1))
+        return BigInteger.ONE.shiftLeft(hostBits()).subtract(BigInteger.valueOf(network.isIpv4() ? 2 : 1))
                 .max(BigInteger.ZERO);
     }
 
@@ -87,15 +74,14 @@ public record AddressRange(BigInteger base, int bytes, int prefixLength) {
 
     /** The address of an index from 1 to {@link #size}, in canonical form. */
     public String address(int index) {
-        BigInteger number = base.add(BigInteger.valueOf(index));
-        return InetAddresses.toAddrString(
-                bytes == 4 ? InetAddresses.fromIPv4BigInteger(number) : InetAddresses.fromIPv6BigInteger(number));
+        return network.address(index);
     }
 
     /** Whether the address is a usable address of this range. */
     boolean contains(InetAddress address) {
-        BigInteger index = InetAddresses.toBigInteger(address).subtract(base);
-        return address.getAddress().length == bytes && index.signum() > 0 && index.compareTo(usable()) <= 0;
+        Cidr single = Cidr.of(address);
+        BigInteger index = single.first().subtract(network.first());
+        return network.contains(single) && index.signum() > 0 && index.compareTo(usable()) <= 0;
     }
 
     /** Returns the size of the static band: the low addresses that dynamic allocation uses last. */

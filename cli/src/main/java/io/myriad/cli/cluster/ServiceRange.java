@@ -1,8 +1,8 @@
 package io.myriad.cli.cluster;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
+
+import io.myriad.api.value.Cidr;
 
 /**
  * The service CIDRs of a cluster.
@@ -27,16 +27,9 @@ public record ServiceRange(String text) {
     }
 
     private Optional<String> address(int index) {
-        String[] parts = text.split(",", 2)[0].strip().split("/", 2);
         try {
-            byte[] bytes = InetAddress.ofLiteral(parts[0]).getAddress();
-            for (int bit = Integer.parseUnsignedInt(parts[parts.length - 1]); bit >= 0
-                    && bit < bytes.length * Byte.SIZE; bit++) {
-                bytes[bit / Byte.SIZE] &= (byte) ~(0x80 >> bit % Byte.SIZE);
-            }
-            bytes[bytes.length - 1] += (byte) index;
-            return Optional.of(InetAddress.getByAddress(bytes).getHostAddress());
-        } catch (IllegalArgumentException | UnknownHostException invalid) {
+            return Optional.of(Cidr.parse(text.split(",", 2)[0].strip()).address(index));
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

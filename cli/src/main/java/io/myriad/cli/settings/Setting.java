@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import io.myriad.api.value.IpAddresses;
 import io.myriad.cli.error.UserError;
 
 /**
@@ -55,7 +56,7 @@ public enum Setting {
             "local IP address on which the API server listens; other machines can join unless it is a loopback address") {
         @Override
         String complaint(String value) {
-            return ADDRESS_PATTERN.matcher(value).matches() && !value.equals("0.0.0.0")
+            return value.indexOf(':') < 0 && IpAddresses.tryParse(value) != null && !value.equals("0.0.0.0")
                     ? ""
                     : "must be one IPv4 address of this machine, such as 192.0.2.10";
         }
@@ -95,9 +96,6 @@ public enum Setting {
     };
 
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9]{0,48}[a-z0-9])?");
-
-    private static final Pattern ADDRESS_PATTERN = Pattern
-            .compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
 
     /** Upper bounds that keep a typo from starting a thousand processes. */
     static final class Limits {

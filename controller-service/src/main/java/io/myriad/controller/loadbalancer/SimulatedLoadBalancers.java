@@ -1,6 +1,6 @@
 package io.myriad.controller.loadbalancer;
 
-import java.net.InetAddress;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,6 +8,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.value.Cidr;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
@@ -30,8 +31,8 @@ import io.myriad.controller.model.Service;
 public final class SimulatedLoadBalancers implements LoopController {
     private static final int WORKERS = 5;
     /** The networks 198.18.0.0/15 and 2001:2::/48 are reserved for benchmarking. */
-    private static final byte[] NETWORK_4 = {(byte) 198, 18};
-    private static final byte[] NETWORK_6 = {0x20, 0x01, 0, 0x02, 0, 0};
+    private static final Cidr NETWORK_4 = Cidr.parse("198.18.0.0/16");
+    private static final Cidr NETWORK_6 = Cidr.parse("2001:2::/48");
     private static final String INGRESS_ADDRESS = "198.19.0.1";
 
     private record Target(GroupVersionResource resource, ObjectKey key) {}
@@ -91,13 +92,9 @@ public final class SimulatedLoadBalancers implements LoopController {
      * service CIDRs up to /16.
      */
     static String addressFor(String clusterIp) {
-        byte[] address = InetAddress.ofLiteral(clusterIp).getAddress();
-        byte[] network = address.length == 4 ? NETWORK_4 : NETWORK_6;
-        System.arraycopy(network, 0, address, 0, network.length);
-        try {
-            return InetAddress.getByAddress(address).getHostAddress();
-        } catch (java.net.UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        Cidr address = Cidr.ofAddress(clusterIp);
+        Cidr network = address.isIpv4() ? NETWORK_4 : NETWORK_6;
+        BigInteger host = address.first().mod(BigInteger.TWO.pow(network.bits() - network.prefix()));
+        return new Cidr(network.first().add(host), network.bits(), network.bits()).address();
     }
 }

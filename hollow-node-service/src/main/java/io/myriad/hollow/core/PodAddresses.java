@@ -35,7 +35,7 @@ final class PodAddresses {
             next = next + 1 < size - 1 ? next + 1 : 2;
             if (!used.get(candidate)) {
                 used.set(candidate);
-                return address(ranges.getFirst(), candidate);
+                return ranges.getFirst().address(candidate);
             }
         }
         return "";
@@ -45,7 +45,7 @@ final class PodAddresses {
     List<String> withOtherFamily(String address) {
         int offset = ranges.size() == 1 ? -1 : offset(address);
         if (offset >= 0) {
-            return List.of(address, address(ranges.getLast(), offset));
+            return List.of(address, ranges.getLast().address(offset));
         }
         return address.isEmpty() ? List.of() : List.of(address);
     }
@@ -63,10 +63,6 @@ final class PodAddresses {
         if (offset >= 0) {
             used.clear(offset);
         }
-    }
-
-    private static String address(Cidr range, int offset) {
-        return range.part(offset, range.bits()).address();
     }
 
     /** Returns the offset of an IP in the primary pod CIDR, or -1 if it is outside the allocatable range. */

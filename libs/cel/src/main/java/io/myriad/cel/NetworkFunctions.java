@@ -1,14 +1,17 @@
 package io.myriad.cel;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.List;
 
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
+
+import io.myriad.api.value.Cidr;
+import io.myriad.api.value.IpAddresses;
+import io.myriad.api.value.IpPrefix;
 
 /** The CEL functions for IP addresses and CIDRs. */
 final class NetworkFunctions {
@@ -17,29 +20,6 @@ final class NetworkFunctions {
     private static final List<Class<?>> TEXT = List.of(String.class);
 
     private NetworkFunctions() {}
-
-    /**
-     * A CIDR value.
-     *
-     * @param address any address in the range
-     * @param bits the prefix length
-     */
-    private record Range(InetAddress address, int bits) {
-        boolean contains(InetAddress other) {
-            byte[] mine = address.getAddress();
-            byte[] theirs = other.getAddress();
-            return mine.length == theirs.length && Arrays.equals(masked(mine), masked(theirs));
-        }
-
-        byte[] masked(byte[] bytes) {
-            byte[] masked = bytes.clone();
-            for (int i = 0; i < masked.length; i++) {
-                int kept = Math.clamp(bits - i * 8L, 0, 8);
-                masked[i] = (byte) (masked[i] & (0xff00 >> kept));
-            }
-            return masked;
-        }
-    }
 
     private interface Test {
         boolean of(InetAddress address);
@@ -51,13 +31,11 @@ final class NetworkFunctions {
                 arguments -> FunctionTable.succeeds(() -> ip((String) arguments[0])));
         table.add("ip", false, IP, text, TEXT, arguments -> ip((String) arguments[0]));
         table.add("ip.isCanonical", false, SimpleType.BOOL, text, TEXT,
-                arguments -> arguments[0].equals(text(ip((String) arguments[0]))));
+                arguments -> arguments[0].equals(IpAddresses.format(ip((String) arguments[0]))));
         table.add("string", false, SimpleType.STRING, List.of(IP), List.of(InetAddress.class),
-                arguments -> text((InetAddress) arguments[0]));
-        table.add("string", false, SimpleType.STRING, List.of(CIDR), List.of(Range.class), arguments -> {
-            Range range = (Range) arguments[0];
-            return text(range.address()) + "/" + range.bits();
-        });
+                arguments -> IpAddresses.format((InetAddress) arguments[0]));
+        table.add("string", false, SimpleType.STRING, List.of(CIDR), List.of(IpPrefix.class),
+                arguments -> arguments[0].toString());
         table.add("family", true, SimpleType.INT, List.of(IP), List.of(InetAddress.class),
                 arguments -> ((InetAddress) arguments[0]).getAddress().length == 4 ? 4L : 6L);
         test(table, "isUnspecified", InetAddress::isAnyLocalAddress);
@@ -70,22 +48,22 @@ final class NetworkFunctions {
         table.add("isCIDR", false, SimpleType.BOOL, text, TEXT,
                 arguments -> FunctionTable.succeeds(() -> range((String) arguments[0])));
         table.add("cidr", false, CIDR, text, TEXT, arguments -> range((String) arguments[0]));
-        List<Class<?>> withText = List.of(Range.class, String.class);
+        List<Class<?>> withText = List.of(IpPrefix.class, String.class);
         table.add("containsIP", true, SimpleType.BOOL, List.of(CIDR, SimpleType.STRING), withText,
-                arguments -> ((Range) arguments[0]).contains(ip((String) arguments[1])));
-        table.add("containsIP", true, SimpleType.BOOL, List.of(CIDR, IP), List.of(Range.class, InetAddress.class),
-                arguments -> ((Range) arguments[0]).contains((InetAddress) arguments[1]));
+                arguments -> contains((IpPrefix) arguments[0], ip((String) arguments[1])));
+        table.add("containsIP", true, SimpleType.BOOL, List.of(CIDR, IP), List.of(IpPrefix.class, InetAddress.class),
+                arguments -> contains((IpPrefix) arguments[0], (InetAddress) arguments[1]));
         table.add("containsCIDR", true, SimpleType.BOOL, List.of(CIDR, SimpleType.STRING), withText,
-                arguments -> within((Range) arguments[0], range((String) arguments[1])));
-        table.add("containsCIDR", true, SimpleType.BOOL, List.of(CIDR, CIDR), List.of(Range.class, Range.class),
-                arguments -> within((Range) arguments[0], (Range) arguments[1]));
-        table.add("ip", true, IP, List.of(CIDR), List.of(Range.class),
-                arguments -> ((Range) arguments[0]).address());
-        table.add("prefixLength", true, SimpleType.INT, List.of(CIDR), List.of(Range.class),
-                arguments -> (long) ((Range) arguments[0]).bits());
-        table.add("masked", true, CIDR, List.of(CIDR), List.of(Range.class), arguments -> {
-            Range range = (Range) arguments[0];
-            return new Range(address(range.masked(range.address().getAddress())), range.bits());
+                arguments -> within((IpPrefix) arguments[0], range((String) arguments[1])));
+        table.add("containsCIDR", true, SimpleType.BOOL, List.of(CIDR, CIDR), List.of(IpPrefix.class, IpPrefix.class),
+                arguments -> within((IpPrefix) arguments[0], (IpPrefix) arguments[1]));
+        table.add("ip", true, IP, List.of(CIDR), List.of(IpPrefix.class),
+                arguments -> ((IpPrefix) arguments[0]).address());
+        table.add("prefixLength", true, SimpleType.INT, List.of(CIDR), List.of(IpPrefix.class),
+                arguments -> (long) ((IpPrefix) arguments[0]).length());
+        table.add("masked", true, CIDR, List.of(CIDR), List.of(IpPrefix.class), arguments -> {
+            IpPrefix range = (IpPrefix) arguments[0];
+            return new IpPrefix(IpAddresses.parse(range.network().address()), range.length());
         });
     }
 
@@ -94,81 +72,32 @@ final class NetworkFunctions {
                 arguments -> test.of((InetAddress) arguments[0]));
     }
 
-    private static boolean within(Range outer, Range inner) {
-        return outer.bits() <= inner.bits() && outer.contains(inner.address());
+    private static boolean within(IpPrefix outer, IpPrefix inner) {
+        return outer.network().contains(inner.network());
     }
 
-    /** Parses an IP address literal, without any DNS lookup. */
+    private static boolean contains(IpPrefix range, InetAddress address) {
+        return range.network().contains(Cidr.of(address));
+    }
+
+    /** Parses an address. IPv4-mapped IPv6 addresses are rejected. */
     private static InetAddress ip(String text) throws CelEvaluationException {
-        boolean plain = !text.isEmpty()
-                && text.chars().allMatch(c -> Character.digit(c, 16) >= 0 || c == ':' || c == '.');
-        boolean v6 = text.indexOf(':') >= 0;
-        if (plain && (v6 || text.matches("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}"))) {
-            try {
-                InetAddress address = InetAddress.ofLiteral(text);
-                if (v6 == (address.getAddress().length == 16)) {
-                    return address;
-                }
-            } catch (IllegalArgumentException e) {
-                // Invalid input falls through to the error below.
-            }
+        InetAddress address = IpAddresses.tryParse(text);
+        if (address == null || (text.indexOf(':') >= 0 && address instanceof Inet4Address)) {
+            throw FunctionTable.failure("IP Address \"" + text + "\" parse error during conversion from string");
         }
-        throw FunctionTable.failure("IP Address \"" + text + "\" parse error during conversion from string");
+        return address;
     }
 
-    private static InetAddress address(byte[] bytes) throws CelEvaluationException {
-        try {
-            return InetAddress.getByAddress(bytes);
-        } catch (UnknownHostException e) {
-            throw FunctionTable.failure(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static Range range(String text) throws CelEvaluationException {
+    private static IpPrefix range(String text) throws CelEvaluationException {
         int slash = text.indexOf('/');
-        String bits = slash < 0 ? "" : text.substring(slash + 1);
-        if (bits.matches("0|[1-9][0-9]{0,2}")) {
-            InetAddress address = ip(text.substring(0, slash));
-            if (Integer.parseInt(bits) <= address.getAddress().length * 8) {
-                return new Range(address, Integer.parseInt(bits));
-            }
+        if (slash >= 0) {
+            ip(text.substring(0, slash)); // An invalid address has its own error.
         }
-        throw FunctionTable.failure("network address parse error during conversion from string: " + text);
-    }
-
-    private static String text(InetAddress address) {
-        return address.getAddress().length == 4 ? address.getHostAddress() : canonical(address);
-    }
-
-    /** Formats an IPv6 address canonically: in lower case, with the longest run of zeros compressed (RFC 5952). */
-    private static String canonical(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        int[] groups = new int[8];
-        for (int i = 0; i < 8; i++) {
-            groups[i] = (bytes[2 * i] & 0xff) << 8 | bytes[2 * i + 1] & 0xff;
+        IpPrefix range = IpPrefix.tryParse(text);
+        if (range == null) {
+            throw FunctionTable.failure("network address parse error during conversion from string: " + text);
         }
-        int start = -1;
-        int length = 1;
-        for (int i = 0; i < 8; i++) {
-            int end = i;
-            while (end < 8 && groups[end] == 0) {
-                end++;
-            }
-            if (end - i > length) {
-                start = i;
-                length = end - i;
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < 8; i++) {
-            if (i == start) {
-                text.append("::");
-                i += length - 1;
-            } else {
-                text.append(text.isEmpty() || text.charAt(text.length() - 1) == ':' ? "" : ":")
-                        .append(Integer.toHexString(groups[i]));
-            }
-        }
-        return text.toString();
+        return range;
     }
 }

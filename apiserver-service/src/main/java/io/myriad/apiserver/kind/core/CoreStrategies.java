@@ -14,6 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.codec.JsonSyntax;
+import io.myriad.api.value.IpAddresses;
+import io.myriad.api.value.IpPrefix;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -242,7 +244,7 @@ public final class CoreStrategies {
         Check cidrs = check.at("spec").at("podCIDRs");
         cidrs.items(cidr -> cidr.matches(Addresses::subnetProblems));
         boolean unknownFamily = cidrs.size() > 1 && cidrs.value().valueStream()
-                .anyMatch(cidr -> Addresses.parseRange(cidr.stringValue("")) == null);
+                .anyMatch(cidr -> IpPrefix.tryParse(cidr.stringValue("")) == null);
         if (unknownFamily) {
             cidrs.fresh().add(FieldError.internal(cidrs.path(), "invalid PodCIDRs. failed to check with dual stack"));
         }
@@ -307,7 +309,7 @@ public final class CoreStrategies {
             for (String list : new String[]{"addresses", "notReadyAddresses"}) {
                 subset.at(list).items(address -> {
                     Addresses.endpoint(address.at("ip"));
-                    if (Addresses.parse(address.at("ip").text()) == null) {
+                    if (IpAddresses.tryParse(address.at("ip").text()) == null) {
                         address.at("ip").invalid("must be a valid IP address"); // upstream reports a second error
                     }
                     address.at("hostname").named(Names::dns1123Label);

@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -111,9 +112,9 @@ public final class EndpointSliceStrategy {
     private static void address(Check addresses, Check address, String type) {
         switch (type) {
             case "IPv4", "IPv6" -> {
-                InetAddress parsed = Addresses.parse(address.text());
-                if (parsed != null && !Addresses.canonical(parsed).equals(address.text())) {
-                    address.invalid("must be in canonical form (\"" + Addresses.canonical(parsed) + "\")");
+                InetAddress parsed = IpAddresses.tryParse(address.text());
+                if (parsed != null && !IpAddresses.format(parsed).equals(address.text())) {
+                    address.invalid("must be in canonical form (\"" + IpAddresses.format(parsed) + "\")");
                     return;
                 }
                 boolean other = parsed != null && Addresses.isV6(address.text()) != type.equals("IPv6");

@@ -5,6 +5,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.core.service.ServiceValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -59,7 +60,7 @@ public final class IngressStrategies {
     private static void ingressRule(Check rule) {
         Check host = rule.at("host");
         if (!host.empty()) {
-            if (Addresses.parse(host.text()) != null) {
+            if (IpAddresses.tryParse(host.text()) != null) {
                 host.invalid("must be a DNS name, not an IP address");
             }
             host(host);

@@ -6,6 +6,8 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.IpAddresses;
+import io.myriad.api.value.IpPrefix;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -37,8 +39,8 @@ public final class IpAllocationStrategies {
     }
 
     private static void canonical(Check name) {
-        InetAddress address = Addresses.parse(name.text());
-        if (!name.empty() && (address == null || !Addresses.canonical(address).equals(name.text()))) {
+        InetAddress address = IpAddresses.tryParse(name.text());
+        if (!name.empty() && (address == null || !IpAddresses.format(address).equals(name.text()))) {
             name.invalid("must be a valid IP address in canonical form");
         }
     }
@@ -69,10 +71,10 @@ public final class IpAllocationStrategies {
             cidrs.invalid("may only hold up to 2 values");
         } else {
             cidrs.items(cidr -> cidr.matches(Addresses::canonicalSubnetProblems));
-            Addresses.Range first = Addresses.parseRange(cidrs.item(0).text());
-            Addresses.Range second = Addresses.parseRange(cidrs.item(1).text());
+            IpPrefix first = IpPrefix.tryParse(cidrs.item(0).text());
+            IpPrefix second = IpPrefix.tryParse(cidrs.item(1).text());
             if (first != null && second != null
-                    && first.base().getAddress().length == second.base().getAddress().length) {
+                    && first.network().isIpv4() == second.network().isIpv4()) {
                 cidrs.fresh().invalid("may specify no more than one IP for each IP family");
             }
         }

@@ -10,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.value.IpPrefix;
 import io.myriad.apiserver.kind.core.pod.ProbeValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -76,7 +77,7 @@ public final class NetworkPolicyStrategy {
     private static void subnets(Check policy, Set<String> before) {
         blocks(policy, block -> {
             subnet(block.at("cidr"), before);
-            if (Addresses.parseRange(block.at("cidr").text()) == null) {
+            if (IpPrefix.tryParse(block.at("cidr").text()) == null) {
                 return;
             }
             block.at("except").items(except -> subnet(except, before));
@@ -84,7 +85,7 @@ public final class NetworkPolicyStrategy {
     }
 
     private static void subnet(Check range, Set<String> before) {
-        if (Addresses.parseRange(range.text()) != null && !before.contains(range.text())) {
+        if (IpPrefix.tryParse(range.text()) != null && !before.contains(range.text())) {
             range.matches(Addresses::subnetProblems);
         }
     }
@@ -133,15 +134,15 @@ public final class NetworkPolicyStrategy {
 
     private static void ipBlock(Check block) {
         Addresses.cidr(block.at("cidr").required());
-        Addresses.Range range = Addresses.parseRange(block.at("cidr").text());
+        IpPrefix range = IpPrefix.tryParse(block.at("cidr").text());
         if (range == null) {
             return;
         }
         block.at("except").items(except -> {
             except.matches(Addresses::rangeProblems);
-            Addresses.Range excluded = Addresses.parseRange(except.text());
+            IpPrefix excluded = IpPrefix.tryParse(except.text());
             if (excluded != null
-                    && (!range.contains(excluded) || range.prefixLength() == excluded.prefixLength())) {
+                    && (!range.network().contains(excluded.network()) || range.length() == excluded.length())) {
                 except.invalid("must be a strict subset of `cidr`");
             }
         });

@@ -6,21 +6,24 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.IpAddresses;
+import io.myriad.api.value.IpPrefix;
+
 /** Warnings for IPv6 addresses and CIDRs that are valid but not in canonical form (RFC 5952). */
 public final class AddressWarnings {
     private AddressWarnings() {}
 
     public static List<String> ofAddress(String at, String text) {
-        InetAddress address = Addresses.isV6(text) ? Addresses.parse(text) : null;
-        return address == null ? List.of() : compare(at + ": IPv6 address ", text, Addresses.canonical(address));
+        InetAddress address = Addresses.isV6(text) ? IpAddresses.tryParse(text) : null;
+        return address == null ? List.of() : compare(at + ": IPv6 address ", text, IpAddresses.format(address));
     }
 
     public static List<String> ofRange(String at, String text) {
-        Addresses.Range range = Addresses.isV6(text) ? Addresses.parseRange(text) : null;
+        IpPrefix range = Addresses.isV6(text) ? IpPrefix.tryParse(text) : null;
         return range == null
                 ? List.of()
                 : compare(at + ": IPv6 CIDR value ", text,
-                        Addresses.canonical(range.base()) + "/" + range.prefixLength());
+                        range.toString());
     }
 
     private static List<String> compare(String start, String text, String canonical) {

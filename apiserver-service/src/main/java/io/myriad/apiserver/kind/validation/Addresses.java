@@ -1,61 +1,18 @@
 package io.myriad.apiserver.kind.validation;
 
-import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
-import java.util.regex.Pattern;
 
-import com.google.common.net.InetAddresses;
-import org.jspecify.annotations.Nullable;
+import io.myriad.api.value.IpAddresses;
+import io.myriad.api.value.IpPrefix;
 
 /** Validates IP addresses and CIDRs, without DNS lookups. */
 public final class Addresses {
-    private static final Pattern V4 = Pattern
-            .compile("(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
-    private static final Pattern V6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
     private static final String NOT_IP = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
     private static final String NOT_CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
-    /** A parsed CIDR: an address and a prefix length. */
-    public record Range(InetAddress base, int prefixLength) {
-        public boolean contains(Range other) {
-            int bits = base.getAddress().length * 8;
-            if (other.base.getAddress().length * 8 != bits || other.prefixLength < prefixLength) {
-                return false;
-            }
-            BigInteger difference = new BigInteger(1, base.getAddress())
-                    .xor(new BigInteger(1, other.base.getAddress()));
-            return difference.shiftRight(bits - prefixLength).signum() == 0;
-        }
-
-        /** Whether all bits after the prefix are zero, so that this is a subnet rather than an interface address. */
-        boolean isSubnet() {
-            int bits = base.getAddress().length * 8;
-            BigInteger host = BigInteger.ONE.shiftLeft(bits - prefixLength).subtract(BigInteger.ONE);
-            return new BigInteger(1, base.getAddress()).and(host).signum() == 0;
-        }
-    }
-
     private Addresses() {}
-
-    /** Parses an IP address. Returns null if it is malformed. */
-    public static @Nullable InetAddress parse(String text) {
-        if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
-            return null;
-        }
-        try {
-            return InetAddress.getByName(text);
-        } catch (UnknownHostException e) {
-            return null;
-        }
-    }
-
-    /** Returns the canonical form of an address; for IPv6, lower-case and shortest (RFC 5952). */
-    public static String canonical(InetAddress address) {
-        return InetAddresses.toAddrString(address);
-    }
 
     public static boolean isV6(String text) {
         return text.indexOf(':') >= 0;
@@ -66,17 +23,6 @@ public final class Addresses {
         return isV6(text) ? "IPv6" : "IPv4";
     }
 
-    /** Parses a CIDR. Returns null if it is malformed. */
-    public static @Nullable Range parseRange(String text) {
-        int slash = text.indexOf('/');
-        InetAddress base = slash < 0 ? null : parse(text.substring(0, slash));
-        if (base == null || !text.substring(slash + 1).matches("0|[1-9]\\d{0,2}")) {
-            return null;
-        }
-        int length = Integer.parseInt(text.substring(slash + 1));
-        return length > base.getAddress().length * 8 ? null : new Range(base, length);
-    }
-
     /** Validates an IP address, unless the value is empty. */
     public static Check ip(Check check) {
         return check.named(Addresses::problems);
@@ -84,12 +30,12 @@ public final class Addresses {
 
     /** Returns the errors for an invalid IP address; empty if it is valid. */
     public static List<String> problems(String text) {
-        return parse(text) == null ? List.of(NOT_IP) : List.of();
+        return IpAddresses.tryParse(text) == null ? List.of(NOT_IP) : List.of();
     }
 
     /** Like {@link #problems}, but also rejects IPv4-mapped IPv6 addresses, whose family is ambiguous. */
     public static List<String> unmappedProblems(String text) {
-        return isV6(text) && parse(text) instanceof Inet4Address
+        return isV6(text) && IpAddresses.tryParse(text) instanceof Inet4Address
                 ? List.of("must not be an IPv4-mapped IPv6 address")
                 : problems(text);
     }
@@ -101,15 +47,15 @@ public final class Addresses {
 
     /** Returns the errors for an invalid CIDR; empty if it is valid. */
     public static List<String> rangeProblems(String text) {
-        return parseRange(text) == null ? List.of(NOT_CIDR) : List.of();
+        return IpPrefix.tryParse(text) == null ? List.of(NOT_CIDR) : List.of();
     }
 
     /** Returns the errors for a CIDR that is invalid or has host bits set; empty if it is a valid subnet. */
     public static List<String> subnetProblems(String text) {
-        Range range = parseRange(text);
+        IpPrefix range = IpPrefix.tryParse(text);
         return range == null
                 ? List.of(NOT_CIDR)
-                : range.isSubnet() ? List.of() : List.of("must not have bits set beyond the prefix length");
+                : range.hasHostBits() ? List.of("must not have bits set beyond the prefix length") : List.of();
     }
 
     /** Like {@link #subnetProblems}, but also requires the canonical form. */
@@ -120,17 +66,17 @@ public final class Addresses {
 
     /** Returns the errors for an invalid interface address, which has a prefix length; empty if it is valid. */
     public static List<String> interfaceProblems(String text) {
-        Range range = parseRange(text);
+        IpPrefix range = IpPrefix.tryParse(text);
         if (range == null) {
             return List.of("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
         }
-        String canonical = canonical(range.base()) + "/" + range.prefixLength();
+        String canonical = range.toString();
         return text.equals(canonical) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
     }
 
     /** Validates an endpoint address, which must not be unspecified, loopback, link-local or multicast. */
     public static void endpoint(Check check) {
-        InetAddress address = parse(check.text());
+        InetAddress address = IpAddresses.tryParse(check.text());
         if (address == null) {
             check.invalid(NOT_IP);
             return;

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import com.google.re2j.Pattern;
 
+import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Url;
 
@@ -102,7 +103,7 @@ public final class Formats {
 
     /** Whether a string is an IPv4 address without leading zeros. */
     static boolean isStrictIpv4(String value) {
-        return STRICT_IPV4.matcher(value).matches();
+        return value.indexOf(':') < 0 && IpAddresses.tryParse(value) != null;
     }
 
     private static boolean isIpv4(String value) {

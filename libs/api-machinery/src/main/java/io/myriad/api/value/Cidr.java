@@ -2,8 +2,6 @@ package io.myriad.api.value;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.util.StringJoiner;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -14,31 +12,34 @@ import java.util.regex.Pattern;
  * @param bits the address length: 32 or 128
  */
 public record Cidr(BigInteger first, int prefix, int bits) {
-    private static final Pattern ZEROS = Pattern.compile("\\b0(:0)+\\b");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<![0-9a-fA-F])0+(?=\\d)");
 
-    /** @throws IllegalArgumentException if the text is not a valid CIDR */
+    /**
+     * Parses a network. Host bits and leading zeros are ignored, as in the flags of upstream's components.
+     *
+     * @throws IllegalArgumentException if the text is not in CIDR notation
+     */
     public static Cidr parse(String text) {
-        int slash = text.indexOf('/');
-        if (slash < 0 || !text.substring(slash + 1).matches("\\d{1,3}")) {
+        IpPrefix parsed = IpPrefix.tryParse(LEADING_ZEROS.matcher(text).replaceAll(""));
+        if (parsed == null) {
             throw new IllegalArgumentException("invalid CIDR: " + text);
         }
-        Cidr address = ofAddress(text.substring(0, slash));
-        int prefix = Integer.parseInt(text.substring(slash + 1));
-        if (prefix > address.bits) {
-            throw new IllegalArgumentException("invalid CIDR: " + text);
-        }
-        int free = address.bits - prefix;
-        return new Cidr(address.first.shiftRight(free).shiftLeft(free), prefix, address.bits);
+        return parsed.network();
     }
 
     /**
-     * Returns the range of a single IP address.
+     * The range that consists of one address.
      *
-     * @throws IllegalArgumentException if the text is not a valid address
+     * @throws IllegalArgumentException if the text is not an address
      */
     public static Cidr ofAddress(String text) {
-        byte[] address = InetAddress.ofLiteral(text).getAddress();
-        return new Cidr(new BigInteger(1, address), address.length * 8, address.length * 8);
+        return of(IpAddresses.parse(text));
+    }
+
+    /** The range that consists of one address. */
+    public static Cidr of(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return new Cidr(new BigInteger(1, bytes), bytes.length * Byte.SIZE, bytes.length * Byte.SIZE);
     }
 
     public boolean isIpv4() { return bits == 32; }
@@ -62,22 +63,14 @@ public record Cidr(BigInteger first, int prefix, int bits) {
         return other.first.subtract(first).shiftRight(bits - newPrefix).intValueExact();
     }
 
-    /** Formats the first address. IPv6 addresses are compressed as in RFC 5952. */
+    /** The first address, in canonical form. */
     public String address() {
-        if (isIpv4()) {
-            int number = first.intValue();
-            return (number >>> 24) + "." + (number >>> 16 & 255) + "." + (number >>> 8 & 255) + "." + (number & 255);
-        }
-        StringJoiner groups = new StringJoiner(":");
-        for (int shift = bits - Short.SIZE; shift >= 0; shift -= Short.SIZE) {
-            groups.add(Integer.toHexString(first.shiftRight(shift).intValue() & 0xffff));
-        }
-        String text = groups.toString();
-        String longest = "";
-        for (Matcher zeros = ZEROS.matcher(text); zeros.find();) {
-            longest = zeros.group().length() > longest.length() ? zeros.group() : longest;
-        }
-        return longest.isEmpty() ? text : text.replaceFirst("(^|:)" + longest + "(:|$)", "::");
+        return IpAddresses.format(first, bits);
+    }
+
+    /** The address at an offset from the first one, in canonical form. */
+    public String address(int offset) {
+        return IpAddresses.format(first.add(BigInteger.valueOf(offset)), bits);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
@@ -108,7 +109,7 @@ final class PodStatusValidation {
         addresses.items(ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses::problems));
         if (addresses.size() > 1) {
             List<String> texts = addresses.value().valueStream().map(ip -> ip.path("ip").stringValue("")).toList();
-            if (texts.stream().anyMatch(text -> Addresses.parse(text) == null)) {
+            if (texts.stream().anyMatch(text -> IpAddresses.tryParse(text) == null)) {
                 addresses.fresh().add(FieldError.internal(addresses.path(), "failed to check for dual stack"));
             }
             if (texts.stream().map(Addresses::isV6).distinct().count() != texts.size()) {

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
@@ -287,7 +288,7 @@ public final class ServiceValidation {
 
     public static void hostName(Check name) {
         name.named(Names::dns1123Subdomain);
-        if (Addresses.parse(name.text()) != null) {
+        if (IpAddresses.tryParse(name.text()) != null) {
             name.fresh().invalid("must be a DNS name, not an IP address");
         }
     }

@@ -1,0 +1,63 @@
+package io.myriad.api.value;
+
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/** Parses and formats IP addresses as Kubernetes does. Names are never looked up. */
+public final class IpAddresses {
+    private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    /** Excludes what only the JDK accepts: short IPv4 forms, leading zeros, brackets and zones. */
+    private static final Pattern SYNTAX = Pattern
+            .compile(OCTET + "(?:\\." + OCTET + "){3}|[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
+    private static final Pattern ZERO_GROUPS = Pattern.compile("\\b0(:0)+\\b");
+
+    private IpAddresses() {}
+
+    /** The address, or null if the text is not one. An IPv4-mapped IPv6 address yields the IPv4 address. */
+    public static @Nullable InetAddress tryParse(String text) {
+        try {
+            return SYNTAX.matcher(text).matches() ? InetAddress.ofLiteral(text) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Like {@link #tryParse}, but throws {@link IllegalArgumentException} if the text is not an address. */
+    public static InetAddress parse(String text) {
+        InetAddress address = tryParse(text);
+        if (address == null) {
+            throw new IllegalArgumentException("invalid IP address: " + text);
+        }
+        return address;
+    }
+
+    /** The canonical form; for IPv6 that of RFC 5952, in lower case and without the longest run of zeros. */
+    public static String format(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return format(new BigInteger(1, bytes), bytes.length * Byte.SIZE);
+    }
+
+    /** The canonical form of an address of 32 or 128 bits. */
+    static String format(BigInteger address, int bits) {
+        if (bits == Integer.SIZE) {
+            int number = address.intValue();
+            return (number >>> 24) + "." + ((number >>> 16) & 255) + "." + ((number >>> 8) & 255) + "."
+                    + (number & 255);
+        }
+        StringJoiner groups = new StringJoiner(":");
+        for (int shift = bits - Short.SIZE; shift >= 0; shift -= Short.SIZE) {
+            groups.add(Integer.toHexString(address.shiftRight(shift).intValue() & 0xffff));
+        }
+        String text = groups.toString();
+        String longest = "";
+        for (Matcher zeros = ZERO_GROUPS.matcher(text); zeros.find();) {
+            longest = zeros.group().length() > longest.length() ? zeros.group() : longest;
+        }
+        return longest.isEmpty() ? text : text.replaceFirst("(^|:)" + longest + "(:|$)", "::");
+    }
+}
