@@ -239,6 +239,25 @@
         <groupId>com.alipay.sofa</groupId>
         <artifactId>jraft-core</artifactId>
         <version>${jraft.version}</version>
+        <!-- The store has its own log storage. QUIC comes with netty-all. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.rocksdb</groupId>
+            <artifactId>rocksdbjni</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http3</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-classes-quic</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-native-quic</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.roaringbitmap</groupId>
@@ -313,6 +332,34 @@
             </goals>
             <configuration>
               <version>[25,)</version>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unused-native-libraries</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>RocksDB and QUIC are large and unused. Exclude them from the dependency that brings them.</message>
+                  <excludes>
+                    <exclude>org.rocksdb</exclude>
+                    <exclude>io.netty:*quic*</exclude>
+                    <exclude>io.netty:*http3*</exclude>
+                  </excludes>
+                  <!-- Test dependencies are not shipped. -->
+                  <includes>
+                    <include>*:*:*:*:test</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
             </configuration>
           </execution>
         </executions>

@@ -33,6 +33,13 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>control-runtime</artifactId>
+      <!-- Only the API client is used, which has no caches. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.ben-manes.caffeine</groupId>
+          <artifactId>caffeine</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
     <dependency>
