@@ -2,6 +2,7 @@ package io.myriad.store.server.member;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,11 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.metrics.HeapShare;
-import io.myriad.store.api.AlarmRequest;
-import io.myriad.store.api.AlarmType;
-import io.myriad.store.api.CompactionRequest;
-import io.myriad.store.api.MemberListResponse;
-import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.mvcc.Footprint;
@@ -58,13 +54,11 @@ import io.myriad.store.server.maintenance.SpaceQuota;
 import io.myriad.store.server.maintenance.Updates;
 import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.server.options.Versions;
-import io.myriad.store.state.Alarms;
 import io.myriad.store.state.Authorized;
 import io.myriad.store.state.Caller;
 import io.myriad.store.state.Command;
 import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.EtcdExport;
-import io.myriad.store.state.Membership;
 import io.myriad.store.state.Operation;
 import io.myriad.store.state.Reply;
 import io.myriad.store.state.ResponseHeader;
@@ -86,7 +80,6 @@ public final class StoreMember implements AutoCloseable {
     static final int READER_THREADS = 2;
     static final int MAX_WAITING_READS = 10_000;
 
-    private static final long TICK_MILLIS = 250;
     /** Name of the page file in the Raft directory. */
     public static final String PAGE_FILE = "state.pages";
     private static final Logger LOG = LoggerFactory.getLogger(StoreMember.class);
@@ -97,17 +90,13 @@ public final class StoreMember implements AutoCloseable {
     private final Bootstrap bootstrap;
     private final MemberOptions options;
     private final LongSupplier nanoTime = System::nanoTime;
-    private final LeaseClock leaseClock;
     private final StoreMachine machine;
     private final StateCheckpoint checkpoint;
-    private final MemberSnapshots snapshots;
     private final Defragmentation defragmentation;
     private final WatchAgent watches;
     private final JRaftLog log;
     private final ProposalBatcher proposals;
-    private final AutoCompactor compactor;
     private final CompactionBatches compactions;
-    private final LeaderRequests leaderRequests;
     private final LinearizableReads reads;
     private final LeadershipTransfer transfer;
     private final Cluster cluster;
@@ -115,13 +104,11 @@ public final class StoreMember implements AutoCloseable {
     private final SpaceQuota quota;
     private final MemberState state;
     private final LeaseCalls leaseCalls;
-    private final LeaseExpiry expiry;
-    private final LeaseCheckpoints leaseCheckpoints;
     private final ExecutorService readers;
     private final CorruptionCheck corruption;
-    private final Thread ticker;
+    private final Ticker ticker;
+    private final InternalRequests internal;
     private final DiskSpace disk;
-    private final IdleLogTruncator idleLog;
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private final AtomicLong nextLeaseId;
     private volatile @Nullable String failure;
@@ -141,22 +128,18 @@ public final class StoreMember implements AutoCloseable {
         this.options = options;
         this.disk = new DiskSpace(bootstrap.raftDirectory(), bootstrap.usableBytes());
         disk.measure();
-        this.leaseClock = new LeaseClock(options.leases().checkpointNanos());
+        LeaseClock leaseClock = new LeaseClock(options.leases().checkpointNanos());
         ResponseHeader header = new ResponseHeader(bootstrap.clusterId(), bootstrap.self().id());
         this.machine = new StoreMachine(header, leaseClock, nanoTime);
         this.watches = new WatchAgent(machine::view, options.progressInterval().toNanos(), nanoTime, new Random());
         this.checkpoint = new StateCheckpoint(bootstrap.raftDirectory().resolve(PAGE_FILE), machine,
                 new ValueBudget(options.space().valueCacheBytes(), HeapShare.STORE_STATE.bytes()), values);
-        this.snapshots = new MemberSnapshots(checkpoint, disk);
+        MemberSnapshots snapshots = new MemberSnapshots(checkpoint, disk);
         this.defragmentation = new Defragmentation(checkpoint, options.space().defragmentationBytesPerSecond());
         this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));
         this.nextLeaseId = new AtomicLong(
                 System.currentTimeMillis() << 20 & Long.MAX_VALUE ^ bootstrap.self().id() << 48 & Long.MAX_VALUE);
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(READER_THREADS, READER_THREADS, 10, TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_WAITING_READS),
-                Thread.ofPlatform().name("store-reader-", 0).daemon().factory());
-        pool.allowCoreThreadTimeOut(true);
-        this.readers = pool;
+        this.readers = newReaders();
         this.state = new MemberState(machine, snapshots, leaseClock, nanoTime, this::changed, this::cannotWrite);
         try {
             this.log = new JRaftLog(bootstrap.group(), bootstrap.self().id(),
@@ -170,36 +153,58 @@ public final class StoreMember implements AutoCloseable {
         this.proposals = new ProposalBatcher(bootstrap.self().id(), System.currentTimeMillis() << 20, log,
                 BATCH_WINDOW_NANOS,
                 requestTimeoutNanos, nanoTime);
-        this.compactor = new AutoCompactor(options.compaction().automatic(), this::compact);
         this.compactions = new CompactionBatches(state::removeCompacted, options.compaction().pace());
-        this.leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);
+        LeaderRequests leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);
         this.reads = new LinearizableReads(log, leaderRequests);
+        this.internal = new InternalRequests(bootstrap, machine, reads, this::propose, this::isClosed);
         this.transfer = new LeadershipTransfer(log, requestTimeoutNanos, nanoTime);
         this.quota = new SpaceQuota(options.space().quotaBytes(),
                 HeapShare.STORE_STATE.bytes() + HeapShare.STORE_UNSAVED.bytes(), bootstrap.self().id(),
                 machine.alarms(), this::propose);
-        this.leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
+        LeaseCheckpoints leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
         this.leaseCalls = new LeaseCalls(log, log::askLeader, leaderRequests,
                 new LeaderLeases(machine, leaseClock, log, reads, leaseCheckpoints, nanoTime));
-        this.expiry = new LeaseExpiry(leaseClock, log, nanoTime, this::propose);
         this.cluster = new Cluster(bootstrap, bootstrap.known(), log, transport, machine::membership,
-                new MembersFile(bootstrap.raftDirectory()), this::beginCluster, this::end);
+                new MembersFile(bootstrap.raftDirectory()), internal::beginCluster, this::end);
         this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);
         this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
                 () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
                 (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.answer()), machine::view,
                 readers,
-                reads::await, this::raiseCorruption, nanoTime);
-        this.idleLog = new IdleLogTruncator(log::fileBytes, log::writtenBytes,
+                reads::await, internal::raiseCorruption, nanoTime);
+        this.ticker = newTicker(leaseClock, leaseCheckpoints, leaderRequests);
+        start();
+    }
+
+    private static ExecutorService newReaders() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(READER_THREADS, READER_THREADS, 10, TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING_READS),
+                Thread.ofPlatform().name("store-reader-", 0).daemon().factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    private Ticker newTicker(LeaseClock leaseClock, LeaseCheckpoints leaseCheckpoints, LeaderRequests leaderRequests) {
+        AutoCompactor compactor = new AutoCompactor(options.compaction().automatic(), internal::compact);
+        LeaseExpiry expiry = new LeaseExpiry(leaseClock, log, nanoTime, this::propose);
+        IdleLogTruncator idleLog = new IdleLogTruncator(log::fileBytes, log::writtenBytes,
                 () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
                 nanoTime);
+        return new Ticker(cluster::doWork, List.of(disk::measure,
+                () -> compactor.doWork(log.leadership().local(), nanoTime.getAsLong(), view()),
+                proposals::expire, leaderRequests::doWork,
+                () -> quota.doWork(databaseSize().usedBytes(), memoryBytes()),
+                expiry::doWork, leaseCheckpoints::doWork,
+                () -> corruption.doWork(log.leadership().local()), idleLog::doWork));
+    }
+
+    private void start() {
         cluster.onApplied();
         log.onPeerRequest(this::answerMember);
         state.open(proposals);
         if (failure != null) {
             failed.complete(failure);
         }
-        this.ticker = Thread.ofPlatform().name("store-ticker").daemon().unstarted(this::tick);
         proposals.onFailure(e -> end("cannot propose writes: " + e));
         proposals.start(() -> log.isWritingSnapshot() && quota.isMemoryTight(memoryBytes()));
         watches.start();
@@ -313,35 +318,7 @@ public final class StoreMember implements AutoCloseable {
      *         the next member, or to promote this one if it is a learner
      */
     public void publish(Runnable done) {
-        Failpoint.BEFORE_PUBLISHING.hit();
-        io.myriad.store.api.Member attributes = io.myriad.store.api.Member.newBuilder().setID(bootstrap.self().id())
-                .setName(bootstrap.self().name())
-                .addAllClientURLs(bootstrap.clientUrls()).build();
-        io.myriad.store.api.Member known = machine.membership().get(bootstrap.self().id());
-        if (known == null || !known.getName().equals(attributes.getName())
-                || !known.getClientURLsList().equals(attributes.getClientURLsList())) {
-            propose(Command.MEMBER_PUBLISH, attributes.toByteArray(), reply -> {
-                if (reply instanceof StoreError error) {
-                    LOG.warn("Failed to publish this member's client URLs: {}", error.text());
-                }
-                catchUp(done);
-            });
-        } else {
-            catchUp(done);
-        }
-    }
-
-    private void catchUp(Runnable done) {
-        awaitRead(error -> {
-            if (closed) {
-                return;
-            }
-            if (error == null) {
-                done.run();
-            } else {
-                catchUp(done);
-            }
-        });
+        internal.publish(done);
     }
 
     /**
@@ -356,21 +333,6 @@ public final class StoreMember implements AutoCloseable {
         corruption.atStart();
     }
 
-    private void raiseCorruption(long memberId) {
-        if (machine.alarms().all().stream()
-                .anyMatch(each -> each.memberId() == memberId && each.type() == Alarms.Type.CORRUPT)) {
-            return;
-        }
-        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                .setAlarm(AlarmType.CORRUPT).setMemberID(memberId).build();
-        propose(Command.MEMBER_ALARM, request.toByteArray(), reply -> {
-            if (reply instanceof StoreError error) {
-                LOG.error("Failed to raise CORRUPT alarm for member {}: {}",
-                        Long.toHexString(memberId), error.text());
-            }
-        });
-    }
-
     /** Captures the state to be written as an etcd database. Any thread; briefly blocks applying. */
     public EtcdExport export() {
         return state.export(cluster.current());
@@ -379,11 +341,6 @@ public final class StoreMember implements AutoCloseable {
     /** Returns the free space monitor of this member's data directory. */
     public DiskSpace disk() {
         return disk;
-    }
-
-    private void beginCluster(Membership members) {
-        byte[] request = MemberListResponse.newBuilder().addAllMembers(members.list()).build().toByteArray();
-        propose(Command.MEMBERS_INITIAL, request, ignored -> {});
     }
 
     /** Stops this member with a reason, for example because it was removed from the cluster. */
@@ -483,28 +440,6 @@ public final class StoreMember implements AutoCloseable {
         }
     }
 
-    private void tick() {
-        while (!closed) {
-            try {
-                cluster.doWork();
-                Thread.sleep(TICK_MILLIS);
-                disk.measure();
-                compactor.doWork(log.leadership().local(), nanoTime.getAsLong(), view());
-                proposals.expire();
-                leaderRequests.doWork();
-                quota.doWork(databaseSize().usedBytes(), memoryBytes());
-                expiry.doWork();
-                leaseCheckpoints.doWork();
-                corruption.doWork(log.leadership().local());
-                idleLog.doWork();
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException | Error e) {
-                LOG.error("Periodic task failed", e);
-            }
-        }
-    }
-
     /** Called when a new state has been published. */
     private void changed() {
         watches.wake();
@@ -526,21 +461,10 @@ public final class StoreMember implements AutoCloseable {
         failed.complete(reason);
     }
 
-    private void compact(long revision) {
-        byte[] request = CompactionRequest.newBuilder().setRevision(revision).build().toByteArray();
-        propose(Command.COMPACT, request, reply -> {
-            if (reply instanceof StoreError error && error != StoreError.COMPACTED) {
-                LOG.warn("Automatic compaction at revision {} failed: {}", revision, error.text());
-            } else {
-                LOG.info("Finished automatic compaction at revision {}", revision);
-            }
-        });
-    }
-
     @Override
     public void close() {
         closed = true;
-        ticker.interrupt();
+        ticker.close();
         proposals.close();
         machine.endWaiting();
         log.close();
