@@ -40,6 +40,24 @@ public final class WatchResponse implements WatchLoops.Task {
         }
     };
 
+    /** The life cycle of the response. It only moves forward, and may skip states. */
+    private enum State {
+        /** The response headers have not been written yet. */
+        NEW,
+        SERVING,
+        /** The last event or bookmark is being encoded on another thread. */
+        FINISHING,
+        CLOSED
+    }
+
+    /** Whether another thread is encoding a blocking event, and so owns the cursor. */
+    private enum Encoder {
+        IDLE,
+        BUSY,
+        /** The watch was scheduled in the meantime, so the cursor must be polled again. */
+        BUSY_AND_RESCHEDULED
+    }
+
     private final WatchCursor cursor;
     private final BiConsumer<Event, ByteArraySink> frames;
     private final ResponseStream stream;
@@ -49,12 +67,9 @@ public final class WatchResponse implements WatchLoops.Task {
     private final Runnable ended;
     private final boolean blockingEvents;
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private boolean started;
-    private boolean over;
-    private boolean making;
-    private boolean askedMeanwhile;
+    private State state = State.NEW;
+    private Encoder encoder = Encoder.IDLE;
     private boolean bookmarkDue;
-    private boolean ending;
     private final AtomicInteger unsentBytes = new AtomicInteger();
     /** Whether the watch is throttled, so that it is rescheduled when some of its data has been sent. */
     private volatile boolean throttled;
@@ -94,10 +109,12 @@ public final class WatchResponse implements WatchLoops.Task {
         stream.onWritable(() -> loops.schedule(this));
         stream.onClosed(this::close);
         stream.loop().execute(() -> {
-            if (over) {
+            if (state == State.CLOSED) {
                 return;
             }
-            started = true;
+            if (state == State.NEW) {
+                state = State.SERVING;
+            }
             deadline = stream.loop().schedule(this::finish, timeoutMillis, TimeUnit.MILLISECONDS);
             scheduleBookmark();
             stream.flush();
@@ -111,7 +128,7 @@ public final class WatchResponse implements WatchLoops.Task {
             long delay = TimeUnit.SECONDS.toNanos((long) BOOKMARK_SECONDS - random.nextInt(BOOKMARK_JITTER_SECONDS))
                     - Math.floorMod(System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
             nextBookmark = stream.loop().schedule(() -> {
-                if (!over) {
+                if (state != State.CLOSED) {
                     if (blockingEvents) {
                         bookmarkDue = true;
                         encodeAsync();
@@ -128,14 +145,14 @@ public final class WatchResponse implements WatchLoops.Task {
     @Override
     public boolean run() {
         // A task scheduled for another watch may run this one before its response headers have been written.
-        if (!started) {
+        if (state == State.NEW) {
             return false;
         }
         if (blockingEvents) {
             encodeAsync();
             return false;
         }
-        if (over || !hasRoom()) {
+        if (state == State.CLOSED || !hasRoom()) {
             releaseSeats();
             return false;
         }
@@ -168,7 +185,7 @@ public final class WatchResponse implements WatchLoops.Task {
     /** Whether the watch may write now. If not, it is rescheduled when it may. */
     private boolean hasRoom() {
         throttled = unsentBytes.get() > 0 && UnsentBytes.ofThisLoop().exceedsLimit();
-        // Check again: if everything was sent just before heldBack was set, nothing would reschedule the watch.
+        // Check again: if everything was sent just before throttled was set, nothing would reschedule the watch.
         return (!throttled || unsentBytes.get() == 0) && stream.writable();
     }
 
@@ -186,19 +203,21 @@ public final class WatchResponse implements WatchLoops.Task {
      * owns the cursor in the meantime.
      */
     private void encodeAsync() {
-        if (making || over) {
-            askedMeanwhile = true;
+        if (state == State.CLOSED) {
+            return;
+        }
+        if (encoder != Encoder.IDLE) {
+            encoder = Encoder.BUSY_AND_RESCHEDULED;
             return;
         }
         if (!stream.writable()) {
             releaseSeats();
-            if (ending) {
+            if (state == State.FINISHING) {
                 end();
             }
             return;
         }
-        making = true;
-        askedMeanwhile = false;
+        encoder = Encoder.BUSY;
         boolean orBookmark = bookmarkDue;
         bookmarkDue = false;
         Thread.ofVirtual().name("watch-frame").start(() -> {
@@ -228,8 +247,9 @@ public final class WatchResponse implements WatchLoops.Task {
     }
 
     private void sendEncoded(ByteArraySink frame, boolean last) {
-        making = false;
-        if (over) {
+        boolean rescheduled = encoder == Encoder.BUSY_AND_RESCHEDULED;
+        encoder = Encoder.IDLE;
+        if (state == State.CLOSED) {
             cursor.close();
             return;
         }
@@ -237,9 +257,9 @@ public final class WatchResponse implements WatchLoops.Task {
             stream.write(Unpooled.wrappedBuffer(frame.array(), 0, frame.size()));
             stream.flush();
         }
-        if (last || ending) {
+        if (last || state == State.FINISHING) {
             end();
-        } else if (frame.size() > 0 || askedMeanwhile || bookmarkDue) {
+        } else if (frame.size() > 0 || rescheduled || bookmarkDue) {
             loops.schedule(this);
         } else {
             releaseSeats();
@@ -272,17 +292,17 @@ public final class WatchResponse implements WatchLoops.Task {
 
     /** Ends the watch gracefully: sends the pending events, then a bookmark from which the client can resume. */
     void finish() {
-        if (over) {
+        if (state == State.CLOSED) {
             return;
         }
         if (blockingEvents) {
             finishAsync();
             return;
         }
-        while (stream.writable() && run() && !over) {
+        while (stream.writable() && run() && state != State.CLOSED) {
             // Write as many pending events as fit.
         }
-        if (!over) {
+        if (state != State.CLOSED) {
             if (bookmarks) {
                 writeBookmark();
             }
@@ -292,34 +312,34 @@ public final class WatchResponse implements WatchLoops.Task {
 
     /** Like {@link #finish} for blocking events: sends the next event or a bookmark, unless one is being encoded. */
     private void finishAsync() {
-        if (making) {
+        if (encoder != Encoder.IDLE) {
             end();
             return;
         }
-        ending = true;
+        state = State.FINISHING;
         bookmarkDue = bookmarks;
         encodeAsync();
     }
 
     private void end() {
-        if (!over) {
+        if (state != State.CLOSED) {
             close();
             stream.end();
         }
     }
 
     private void close() {
-        if (over) {
+        if (state == State.CLOSED) {
             return;
         }
-        over = true;
+        state = State.CLOSED;
         if (deadline != null) {
             deadline.cancel(false);
         }
         if (nextBookmark != null) {
             nextBookmark.cancel(false);
         }
-        if (!making) {
+        if (encoder == Encoder.IDLE) {
             cursor.close();
         }
         releaseSeats();
