@@ -48,6 +48,7 @@ public final class BackendResponse {
         for (int interim = 0; interim <= MAX_INTERIM_RESPONSES;) {
             Object message = next();
             if (message == null) {
+                // Clients see this text in a Status, where kube-apiserver reports Go's io.EOF.
                 throw new IOException("EOF");
             }
             ReferenceCountUtil.release(message);

@@ -81,7 +81,8 @@ final class ChannelResponses implements ResponseWriter {
     @Override
     public SocketAddress remoteAddress() {
         if (remoteAddress == null) {
-            throw new IllegalStateException("not connected");
+            throw new IllegalStateException(
+                    "the client's address is unknown: its connection closed before the request was read");
         }
         return remoteAddress;
     }
