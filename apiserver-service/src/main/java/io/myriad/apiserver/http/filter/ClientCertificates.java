@@ -1,7 +1,5 @@
 package io.myriad.apiserver.http.filter;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import io.myriad.api.cache.Caches;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
@@ -19,6 +17,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+
+import com.github.benmanes.caffeine.cache.Cache;
+
+import io.myriad.api.cache.Caches;
 
 /**
  * Verifies client certificates against the certificate authorities, including their extended key usage. Results are
