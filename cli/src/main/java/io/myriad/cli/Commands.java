@@ -180,7 +180,8 @@ final class Commands {
                 .addPositional(positional("COMPONENT", "a name from 'myriad status'"))
                 .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
                 .addOption(flag(KILL, "kill the service to simulate a crash"))
-                .addOption(waiting("how long to wait for the service to be ready, such as 90s or 2m; 0s does not wait"));
+                .addOption(
+                        waiting("how long to wait for the service to be ready, such as 90s or 2m; 0s does not wait"));
     }
 
     private static CommandSpec delete() {
@@ -225,14 +226,18 @@ final class Commands {
     private static CommandSpec token() {
         CommandSpec create = named(command(new TokenCreateCommand(), "Create a token and print it."))
                 .addOption(OptionSpec.builder(TTL).type(String.class).paramLabel(Setting.WAIT.placeholder())
-                        .description("lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")").build())
+                        .description(
+                                "lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")")
+                        .build())
                 .addOption(flag(PRINT_JOIN_COMMAND, "print the full 'kubeadm join' command instead of only the token"))
                 .addOption(output());
         CommandSpec list = named(command(new TokenListCommand(), "List the tokens.")).addOption(output());
         CommandSpec delete = named(command(new TokenDeleteCommand(), "Delete a token."))
                 .addPositional(positional("TOKEN", "the token or its ID, which is the first six characters"));
-        return with(with(with(group("token", "Manage the bootstrap tokens with which real nodes join a cluster."), "create",
-                create), "list", list), "delete", delete);
+        return with(
+                with(with(group("token", "Manage the bootstrap tokens with which real nodes join a cluster."), "create",
+                        create), "list", list),
+                "delete", delete);
     }
 
     private static CommandSpec exportAssets() {

@@ -10,9 +10,6 @@ import io.myriad.store.server.auth.PasswordHashing;
 /** Hashes passwords with bcrypt, like etcd. */
 final class BcryptPasswords implements PasswordHashing {
 
-    /** etcd's default: 2 to this power rounds. */
-    static final int DEFAULT_COST = 10;
-
     private static final Pattern HASH = Pattern.compile("\\$2[aby]?\\$\\d\\d\\$[./0-9A-Za-z]{53}");
 
     private final int cost;

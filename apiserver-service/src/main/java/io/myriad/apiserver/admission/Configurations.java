@@ -14,11 +14,6 @@ import java.util.function.Supplier;
  * @param api the configurations from the API
  */
 public record Configurations<T>(Supplier<List<T>> files, Supplier<List<T>> api) {
-    /** Returns configurations without static manifests. */
-    public static <T> Configurations<T> inApi(Supplier<List<T>> api) {
-        return new Configurations<>(List::of, api);
-    }
-
     /**
      * Returns the configurations that apply to a request, in order.
      *

@@ -48,9 +48,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
      * Whether the directory was copied or renamed, so that its ports and kubeconfig files still belong to another
      * cluster.
      */
-    public boolean isCopy() {
-        return !origin.equals(cluster.name());
-    }
+    public boolean isCopy() { return !origin.equals(cluster.name()); }
 
     /** Returns the next generation, with a changed cluster. */
     public ClusterState with(Cluster changed) {

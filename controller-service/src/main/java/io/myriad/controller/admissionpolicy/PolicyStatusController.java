@@ -25,7 +25,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -62,10 +62,10 @@ public final class PolicyStatusController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         ObjectNode policy = policies.get(key);
         if (policy == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode applied = JsonNodeFactory.instance.objectNode()
                 .put("apiVersion", Resources.VALIDATING_ADMISSION_POLICIES.apiVersion())
@@ -80,7 +80,7 @@ public final class PolicyStatusController implements LoopController {
         }
         context.client().apply(ApiPath.of(Resources.VALIDATING_ADMISSION_POLICIES).named(key.name()).sub("status"),
                 MANAGER, true, applied);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private record KindCheck(GroupVersionKind kind, PolicyTypeCheck check) {}

@@ -15,7 +15,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -56,7 +56,7 @@ public final class BootstrapSigner implements LoopController {
         return loop;
     }
 
-    private long reconcile() {
+    private Requeue reconcile() {
         Map<String, String> known = infos.get(INFO);
         Instant now = context.clock().instant();
         Map<String, String> secrets = new TreeMap<>();
@@ -71,6 +71,6 @@ public final class BootstrapSigner implements LoopController {
                 context.client().update(PATH, configMap);
             });
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

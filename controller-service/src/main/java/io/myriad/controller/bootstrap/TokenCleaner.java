@@ -8,7 +8,7 @@ import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -32,18 +32,18 @@ public final class TokenCleaner implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         BootstrapToken token = tokens.get(key);
         if (token == null || token.end() == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Instant now = context.clock().instant();
         if (!token.expired(now)) {
-            return Duration.between(now, token.end()).toMillis() + 1;
+            return Requeue.after(Duration.between(now, token.end()).toMillis() + 1);
         }
         ApiErrors.ignoreNotFound(() -> context.client().delete(
                 ApiPath.of(Resources.SECRETS).in(key.namespace()).named(key.name()),
                 DeleteOptions.ofUid(token.uid())));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -9,7 +9,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -39,18 +39,18 @@ public final class PodCertificateRequestCleanerController implements LoopControl
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Request request = requests.get(key);
         if (request == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         long left = Duration.between(context.clock().instant(), request.created.plus(KEPT)).toMillis();
         if (left > 0) {
-            return left;
+            return Requeue.after(left);
         }
         ApiErrors.ignoreNotFound(() -> context.client().delete(
                 ApiPath.of(Resources.POD_CERTIFICATE_REQUESTS).in(key.namespace()).named(key.name()),
                 DeleteOptions.ofUid(request.uid)));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

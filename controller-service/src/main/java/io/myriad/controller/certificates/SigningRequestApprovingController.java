@@ -15,7 +15,7 @@ import io.myriad.certificates.CertificateRequest;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -44,16 +44,16 @@ public final class SigningRequestApprovingController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         SigningRequest known = requests.get(key);
         if (known == null || known.state() != SigningRequest.State.PENDING
                 || !known.signer().equals(Signer.KUBELET_CLIENT.signerName())) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         boolean[] refused = new boolean[1];
         ApiErrors.ignoreNotFound(() -> refused[0] = !approve(key.name()));
         // The requester may be granted the permission later.
-        return refused[0] ? Reconciler.RETRY : Reconciler.DONE;
+        return refused[0] ? Requeue.RETRY : Requeue.NONE;
     }
 
     /** Returns false if the SubjectAccessReview denies the approval. */

@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -29,17 +29,17 @@ public final class SigningRequestCleanerController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         SigningRequest request = requests.get(key);
         if (request == null || request.end() == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         long left = Duration.between(context.clock().instant(), request.end()).toMillis();
         if (left >= 0) {
-            return left + 1;
+            return Requeue.after(left + 1);
         }
         ApiErrors.ignoreNotFound(() -> context.client().delete(SigningRequest.path(key.name()),
                 DeleteOptions.ofUid(request.uid())));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -22,7 +22,7 @@ import io.myriad.certificates.CertificateSigner;
 import io.myriad.certificates.Pem;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -66,11 +66,11 @@ public final class SigningRequestSigningController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         SigningRequest known = requests.get(key);
         Issuer issuer = known == null ? null : issuers.get(known.signer());
         if (known == null || issuer == null || known.state() != SigningRequest.State.APPROVED) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         boolean[] unable = new boolean[1];
         ApiErrors.ignoreNotFound(() -> {
@@ -86,7 +86,7 @@ public final class SigningRequestSigningController implements LoopController {
                 unable[0] = true;
             }
         });
-        return unable[0] ? Reconciler.RETRY : Reconciler.DONE;
+        return unable[0] ? Requeue.RETRY : Requeue.NONE;
     }
 
     /** Writes the issued certificate, or a Failed condition, to the request's status. */

@@ -17,7 +17,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -44,25 +44,25 @@ public final class ClusterRoleAggregationController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject role = roles.get(key);
         if (role == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode tree = role.tree();
         if (!tree.path("aggregationRule").isObject()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ArrayNode rules = rules(tree, roles.values());
         if (JsonValues.equal(rules, tree.path("rules")) || rules.isEmpty() && tree.path("rules").isEmpty()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode applied = JsonNodeFactory.instance.objectNode()
                 .put("apiVersion", Resources.CLUSTER_ROLES.apiVersion()).put("kind", "ClusterRole");
         applied.putObject("metadata").put("name", key.name());
         applied.set("rules", rules);
         context.client().apply(ApiPath.of(Resources.CLUSTER_ROLES).named(key.name()), context.name(), true, applied);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     /** Returns the deduplicated rules of all roles that match a selector, ordered by selector and then by role name. */

@@ -8,7 +8,7 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -95,14 +95,14 @@ public final class CronJobController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject cronJob = cronJobs.get(key);
         if (cronJob == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         return new CronJobSync(cronJob,
                 jobs.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, cronJob.meta().uid()), writer).run();

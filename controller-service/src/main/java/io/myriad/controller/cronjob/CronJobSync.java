@@ -19,7 +19,7 @@ import io.myriad.api.value.CronSchedule;
 import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.TransportException;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.pods.Ownership;
@@ -48,15 +48,14 @@ final class CronJobSync {
         this.now = writer.now();
     }
 
-    /** Returns the requeue delay, as a {@link Reconciler} does. */
-    long run() {
+    Requeue run() {
         removeOld("Complete", "successfulJobsHistoryLimit");
         removeOld("Failed", "failedJobsHistoryLimit");
         RuntimeException failure = null;
-        long again = Reconciler.DONE;
+        Requeue again = Requeue.NONE;
         try {
             noteJobs();
-            again = cronJob.meta().terminating() ? Reconciler.DONE : schedule();
+            again = cronJob.meta().terminating() ? Requeue.NONE : schedule();
         } catch (StatusException | TransportException e) {
             failure = e;
         }
@@ -128,16 +127,16 @@ final class CronJobSync {
         return fresh != null && CronJobStatus.of(fresh).isActive(job.uid());
     }
 
-    private long schedule() {
+    private Requeue schedule() {
         String schedule = spec.path("schedule").asString("");
         String zone = spec.path("timeZone").asString("");
         if (spec.hasNonNull("timeZone") && CronSchedule.zone(zone) == null) {
             writer.warning(cronJob, "UnknownTimeZone",
                     "invalid timeZone: \"" + zone + "\": unknown time zone " + zone);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (spec.path("suspend").asBoolean(false)) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (schedule.contains("TZ")) {
             writer.warning(cronJob, "UnsupportedSchedule", "CRON_TZ or TZ used in schedule \"" + schedule
@@ -150,14 +149,14 @@ final class CronJobSync {
         } catch (IllegalArgumentException e) {
             writer.warning(cronJob, "UnparseableSchedule",
                     "unparseable schedule: \"" + schedule + "\" : " + e.getMessage());
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Timetable.Due due;
         try {
             due = timetable.due(now);
         } catch (IllegalArgumentException e) {
             writer.warning(cronJob, "InvalidSchedule", "invalid schedule: " + schedule + " : " + e.getMessage());
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Instant scheduled = due.latest();
         if (scheduled != null && due.tooMany()) {
@@ -168,7 +167,8 @@ final class CronJobSync {
             start(scheduled);
         }
         Instant last = status.lastRun();
-        return new Timetable(timetable.schedule(), last == null ? timetable.last() : last, null).waitMillis(now);
+        return Requeue.after(
+                new Timetable(timetable.schedule(), last == null ? timetable.last() : last, null).waitMillis(now));
     }
 
     /** @throws IllegalArgumentException when the schedule is invalid */

@@ -23,7 +23,7 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.history.Revision;
 import io.myriad.controller.history.RevisionHistory;
 import io.myriad.controller.history.Revisions;
@@ -122,7 +122,7 @@ public final class DaemonSetController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject object = sets.get(key);
         if (object == null) {
             writes.forget(key);
@@ -131,13 +131,13 @@ public final class DaemonSetController implements LoopController {
             countDelays.forget(key);
             failures.forget(key);
             placements.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (object.meta().terminating()) {
-            return Reconciler.DONE; // its revisions may be gone, and outdated pods cannot be identified without them
+            return Requeue.NONE; // its revisions may be gone, and outdated pods cannot be identified without them
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = object.tree();
         DaemonSetView set = DaemonSetView.of(tree);
@@ -146,13 +146,13 @@ public final class DaemonSetController implements LoopController {
         JsonNode collisions = tree.path("status").path("collisionCount");
         Revisions revisions = history.of(object, tree, collisions.isNumber() ? collisions.asInt() : null);
         if (revisions == null) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         List<Pod> owned = claimer.claim(object);
         countDelays.counted(key, owned.size());
         if (revisions.same().size() > 1) {
             mergeDuplicates(key, revisions, owned);
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         Instant now = context.clock().instant();
         String hash = hash(revisions.newest());
@@ -175,7 +175,7 @@ public final class DaemonSetController implements LoopController {
         truncate(revisions, owned, set.historyLimit());
         long available = Availability.nextMillis(owned, set.minReadySeconds(), now);
         long replaceable = backoff.nextMillis();
-        return available == 0 || replaceable == 0 ? available + replaceable : Math.min(available, replaceable);
+        return Requeue.after(available).orEarlier(Requeue.after(replaceable));
     }
 
     private static String hash(Revision revision) {

@@ -25,7 +25,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -138,14 +138,14 @@ public final class DeploymentController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject deployment = deployments.get(key);
         if (deployment == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = deployment.tree();
         if (tree.path("spec").path("selector").isEmpty()) {
@@ -164,7 +164,7 @@ public final class DeploymentController implements LoopController {
             recorder.record(new Event(deployment.reference(), null, rollback.warning(), rollback.reason(), "",
                     rollback.message()));
             writes.wrote(key, deployments, context.client().update(path(key), rollback.deployment()));
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         DeploymentView view = DeploymentView.of(tree);
         Instant now = context.clock().instant();
@@ -174,17 +174,17 @@ public final class DeploymentController implements LoopController {
             change(key, deployment, owned, change);
         }
         if (decision.creation() != null && !create(key, deployment, tree, decision, decision.creation(), now)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         for (ReplicaSetView old : decision.deletions()) {
             delete(key, old);
         }
         report(key, tree, decision);
-        return decision.requeueMillis();
+        return Requeue.after(decision.requeueMillis());
     }
 
     /** Handles an empty selector. Validation rejects it, but older stored objects may have one. */
-    private long selectsAll(ObjectKey key, CachedObject deployment, ObjectNode tree) {
+    private Requeue selectsAll(ObjectKey key, CachedObject deployment, ObjectNode tree) {
         recorder.record(Event.warning(deployment.reference(), "SelectingAll",
                 "This deployment is selecting all pods. A non-empty selector is required."));
         ObjectNode status = tree.withObject("status");
@@ -192,7 +192,7 @@ public final class DeploymentController implements LoopController {
             status.put("observedGeneration", deployment.meta().generation());
             writes.wrote(key, deployments, context.client().update(path(key).sub("status"), tree));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     /** Adopts and releases ReplicaSets, and returns those that the Deployment then owns. */

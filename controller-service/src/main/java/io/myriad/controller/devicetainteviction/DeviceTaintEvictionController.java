@@ -26,7 +26,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.devicetainteviction.AllocatedClaim.Eviction;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
@@ -182,27 +182,27 @@ public final class DeviceTaintEvictionController implements LoopController {
         }).forEach(loop::enqueue);
     }
 
-    private long reconcile(Work work) {
+    private Requeue reconcile(Work work) {
         return work.pod ? reconcilePod(work.key) : reconcileRule(work.key);
     }
 
-    private long reconcilePod(ObjectKey key) {
+    private Requeue reconcilePod(ObjectKey key) {
         Pod pod = pods.get(key);
         if (pod == null || pod.meta().terminating()) {
             scheduled.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Eviction eviction = eviction(pod, key, rules.values().stream().filter(TaintRule::evicts).toList());
         if (eviction == null) {
             if (scheduled.remove(key)) {
                 record(pod, "Cancelling deletion");
             }
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Instant now = context.clock().instant();
         if (eviction.when().isAfter(now)) {
             scheduled.add(key);
-            return Math.max(1, Duration.between(now, eviction.when()).toMillis());
+            return Requeue.after(Math.max(1, Duration.between(now, eviction.when()).toMillis()));
         }
         record(pod, "Marking for deletion");
         DISRUPTION.evict(pod, context.client(), now);
@@ -214,7 +214,7 @@ public final class DeviceTaintEvictionController implements LoopController {
                 loop.enqueueAfter(new Work(false, ObjectKey.of(rule.name())), REPORT_PERIOD.toMillis());
             }
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private @Nullable Eviction eviction(Pod pod, ObjectKey key, Collection<TaintRule> evicting) {
@@ -235,14 +235,14 @@ public final class DeviceTaintEvictionController implements LoopController {
         events.record(Event.normal(pod.reference(), "DeviceTaintManagerEviction", what));
     }
 
-    private long reconcileRule(ObjectKey key) {
+    private Requeue reconcileRule(ObjectKey key) {
         TaintRule rule = rules.get(key);
         if (rule == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Instant now = context.clock().instant();
         if (rule.reported() != null && now.isBefore(rule.reported().plus(REPORT_PERIOD))) {
-            return Math.max(1, Duration.between(now, rule.reported().plus(REPORT_PERIOD)).toMillis());
+            return Requeue.after(Math.max(1, Duration.between(now, rule.reported().plus(REPORT_PERIOD)).toMillis()));
         }
         RuleReport report = report(rule);
         ObjectNode applied = JsonNodeFactory.instance.objectNode().put("apiVersion", RULES.apiVersion()).put("kind",
@@ -254,7 +254,7 @@ public final class DeviceTaintEvictionController implements LoopController {
                 .put("lastTransitionTime", Timestamps.format(now));
         ApiErrors.ignoreNotFound(() -> context.client().apply(ApiPath.of(RULES).named(rule.name()).sub("status"),
                 context.name(), true, applied));
-        return report.inProgress() ? REPORT_PERIOD.toMillis() : Reconciler.DONE;
+        return report.inProgress() ? Requeue.after(REPORT_PERIOD.toMillis()) : Requeue.NONE;
     }
 
     private RuleReport report(TaintRule rule) {

@@ -17,7 +17,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
@@ -121,14 +121,14 @@ public final class DisruptionController implements Controller {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject budget = budgets.get(key);
         if (budget == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = budget.tree();
         try {
@@ -140,14 +140,14 @@ public final class DisruptionController implements Controller {
                 throw refused;
             }
             if (refused.status().reason() == StatusReason.NOT_FOUND) {
-                return Reconciler.DONE;
+                return Requeue.NONE;
             }
             fail(key, budget, tree, String.valueOf(refused.getMessage()));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
-    private long count(ObjectKey key, CachedObject budget, ObjectNode tree) throws Scales.UncountableException {
+    private Requeue count(ObjectKey key, CachedObject budget, ObjectNode tree) throws Scales.UncountableException {
         List<Pod> selected = new ArrayList<>();
         for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace())) {
             if (budget.selector().matches(pod.meta().labels())) {
@@ -172,7 +172,7 @@ public final class DisruptionController implements Controller {
                     + "/" + key.namespace() + " to be deleted but it wasn't"));
         }
         write(key, tree, status.tree());
-        return status.recheckMillis();
+        return Requeue.after(status.recheckMillis());
     }
 
     private void fail(ObjectKey key, CachedObject budget, ObjectNode tree, String why) {

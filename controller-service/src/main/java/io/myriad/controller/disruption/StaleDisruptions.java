@@ -14,7 +14,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -58,32 +58,32 @@ final class StaleDisruptions implements LoopController {
         return pods.values().stream().filter(StaleDisruptions::isMarked).map(pod -> pod.meta().key()).toList();
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Pod pod = pods.get(key);
         if (pod == null || !isMarked(pod)) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(Resources.PODS).in(key.namespace()).named(key.name());
-        long[] left = {Reconciler.DONE};
+        Requeue[] left = {Requeue.NONE};
         ApiErrors.ignoreNotFound(() -> left[0] = takeBack(path, pod));
         return left[0];
     }
 
     /** Reads the pod from the API server, since the condition's time and reason are rarely needed and not cached. */
-    private long takeBack(ApiPath path, Pod pod) {
+    private Requeue takeBack(ApiPath path, Pod pod) {
         ObjectNode tree = context.client().get(path);
         ObjectNode condition = Conditions.find(tree.path("status"), CONDITION);
         // A condition set by the kubelet is never stale: termination may take any time.
         if (condition == null || !condition.path("status").asString("").equals("True")
                 || condition.path("reason").asString("").equals("TerminationByKubelet")
                 || tree.path("metadata").has("deletionTimestamp")) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Instant now = context.clock().instant();
         String since = condition.path("lastTransitionTime").asString("");
         Instant deadline = since.isEmpty() ? now : Timestamps.parse(since).plus(TIMEOUT);
         if (deadline.isAfter(now)) {
-            return Math.max(1, Duration.between(now, deadline).toMillis());
+            return Requeue.after(Math.max(1, Duration.between(now, deadline).toMillis()));
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("uid", pod.meta().uid());
@@ -91,6 +91,6 @@ final class StaleDisruptions implements LoopController {
                 .put("observedGeneration", pod.meta().generation()).put("lastTransitionTime", Timestamps.format(now))
                 .putNull("reason").putNull("message");
         context.client().patch(path.sub("status"), PatchType.STRATEGIC, patch);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -19,7 +19,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -115,11 +115,11 @@ public final class EndpointsController implements LoopController {
         return keys;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Service service = services.get(key);
         CachedObject known = endpoints.get(key);
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         if (service == null) {
             writes.forget(key);
@@ -129,14 +129,14 @@ public final class EndpointsController implements LoopController {
                         () -> context.client().delete(path(key), DeleteOptions.ofUid(known.meta().uid())));
             }
             deletedServices.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         deletedServices.remove(key);
         if (service.selectsPods()) {
             write(key, service, known,
                     Subsets.of(service, pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace())));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void write(ObjectKey key, Service service, @Nullable CachedObject known, Subsets subsets) {

@@ -18,7 +18,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -91,15 +91,15 @@ public final class EndpointSliceController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Service service = services.get(key);
         if (service == null || service.meta().terminating() || !service.selectsPods()) {
             writes.forget(key);
             metrics.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         Map<String, List<Slice>> byFamily = new HashMap<>();
         Map<String, CachedObject> sources = new HashMap<>();
@@ -116,12 +116,12 @@ public final class EndpointSliceController implements LoopController {
                 foreign.add(slice.name());
             }
         }
-        long again = Reconciler.DONE;
+        Requeue again = Requeue.NONE;
         SliceMetrics.Figures figures = new SliceMetrics.Figures(0, 0, 0, service.trafficDistribution());
         for (String family : service.families()) {
             Map<Slice.Group, List<Endpoint>> desired = new LinkedHashMap<>();
             if (!collect(service, family, desired)) {
-                again = NODE_RETRY_MILLIS;
+                again = Requeue.after(NODE_RETRY_MILLIS);
             }
             List<Slice> existing = byFamily.getOrDefault(family, List.of());
             SlicePlan plan = SlicePlan.of(existing, desired, labels(service), family);

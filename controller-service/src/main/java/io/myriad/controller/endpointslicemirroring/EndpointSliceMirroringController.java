@@ -14,7 +14,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -119,9 +119,9 @@ public final class EndpointSliceMirroringController implements LoopController {
         return Mirror.MANAGER.equals(slice.meta().labels().get(Mirror.MANAGED_BY));
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         List<CachedObject> mirrored = slices.byIndex(ClusterInformers.SLICES_BY_SERVICE, key.toString()).stream()
                 .filter(slice -> isMirrored(slice) && !slice.meta().terminating()).toList();
@@ -130,7 +130,7 @@ public final class EndpointSliceMirroringController implements LoopController {
         ObjectNode tree = source == null || service == null || service.selectsPods() ? null : source.tree();
         if (source == null || tree == null || !isToBeMirrored(tree.path("metadata"))) {
             mirrored.forEach(slice -> delete(key, slice.meta().name()));
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Mirror plan = Mirror.of(tree, mirrored.stream().map(CachedObject::tree).toList(), endpointsMax);
         if (plan.invalid() > 0) {
@@ -143,7 +143,7 @@ public final class EndpointSliceMirroringController implements LoopController {
                             + plan.skipped() + " addresses were skipped"));
         }
         carryOut(key, source, plan);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private static boolean isToBeMirrored(JsonNode metadata) {

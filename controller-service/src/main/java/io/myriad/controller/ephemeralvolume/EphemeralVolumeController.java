@@ -16,7 +16,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -85,10 +85,10 @@ public final class EphemeralVolumeController implements LoopController {
         return claim != null && claim.isOf(pod);
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Pod pod = pods.get(key);
         if (pod == null || !lacksClaim(pod)) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ApiErrors.ignoreNotFound(() -> {
             ObjectNode tree = context.client().get(ApiPath.of(Resources.PODS).in(key.namespace()).named(key.name()));
@@ -96,7 +96,7 @@ public final class EphemeralVolumeController implements LoopController {
                 tree.path("spec").path("volumes").forEach(volume -> provide(pod, volume));
             }
         });
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void provide(Pod pod, JsonNode volume) {

@@ -41,7 +41,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
@@ -142,7 +142,7 @@ public final class GarbageCollector implements Controller {
 
     // ---- watching
 
-    private long discover() {
+    private Requeue discover() {
         Discovery.Snapshot found = discovery.since(context.nanoTime().getAsLong());
         Set<GroupVersionResource> wanted = new HashSet<>();
         for (ApiResource resource : found.preferred()) {
@@ -160,7 +160,7 @@ public final class GarbageCollector implements Controller {
         }
         long next = discoveryMillis;
         discoveryMillis = REDISCOVERY_BACKOFF.nextMillis(next);
-        return next;
+        return Requeue.after(next);
     }
 
     private void definitionChanged() {
@@ -231,10 +231,10 @@ public final class GarbageCollector implements Controller {
 
     // ---- processing
 
-    private long reconcile(Graph.Work work) {
+    private Requeue reconcile(Graph.Work work) {
         Item item = graph.get(work.uid());
         if (item == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         return switch (work) {
             case Graph.Release release -> release(item);
@@ -243,12 +243,12 @@ public final class GarbageCollector implements Controller {
         };
     }
 
-    private long examine(Item item) {
+    private Requeue examine(Item item) {
         if (item.waitsForDependents()) {
             return waitOrEnd(item);
         }
         if (item.deleting()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         try {
             return judge(item);
@@ -257,14 +257,14 @@ public final class GarbageCollector implements Controller {
                 throw e;
             }
             Item fresh = fresh(item);
-            return fresh == null || fresh.deleting() ? Reconciler.DONE : judge(fresh);
+            return fresh == null || fresh.deleting() ? Requeue.NONE : judge(fresh);
         }
     }
 
     /**
      * Continues a foreground deletion: enqueues the blocking dependents, or removes the finalizer if there are none.
      */
-    private long waitOrEnd(Item item) {
+    private Requeue waitOrEnd(Item item) {
         boolean blocked = false;
         for (Item dependent : graph.dependentsOf(item.uid())) {
             OwnerReference reference = dependent.reference(item.uid());
@@ -278,10 +278,10 @@ public final class GarbageCollector implements Controller {
         if (!blocked) {
             removeFinalizer(item, Item.FOREGROUND_FINALIZER);
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
-    private long judge(Item item) {
+    private Requeue judge(Item item) {
         List<Verdict.OwnerState> states = new ArrayList<>(item.owners().size());
         boolean unobserved = false;
         for (OwnerReference reference : item.owners()) {
@@ -305,7 +305,7 @@ public final class GarbageCollector implements Controller {
             }
         }
         // Poll, since no watch will report the deletion of an owner that no watch has observed.
-        return unobserved ? DISCOVERY_MILLIS : Reconciler.DONE;
+        return unobserved ? Requeue.after(DISCOVERY_MILLIS) : Requeue.NONE;
     }
 
     private Verdict.OwnerState state(Item item, OwnerReference reference) {
@@ -374,7 +374,7 @@ public final class GarbageCollector implements Controller {
     }
 
     /** Orphans all dependents of an owner, then removes its orphan finalizer. */
-    private long release(Item owner) {
+    private Requeue release(Item owner) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>();
         for (Item dependent : graph.dependentsOf(owner.uid())) {
             if (isBuiltin(dependent)) {
@@ -388,7 +388,7 @@ public final class GarbageCollector implements Controller {
             ApiErrors.ignoreNotFound(() -> ApiClient.await(one));
         }
         removeFinalizer(owner, Item.ORPHAN_FINALIZER);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     // ---- writing

@@ -14,7 +14,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
@@ -120,29 +120,29 @@ public final class JobController implements Controller {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject job = jobs.get(key);
         if (job == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
             metrics.stale();
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = job.tree();
         if (!otherManager(tree).isEmpty()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (JobStatus.finished(tree.path("status"))) {
             memories.remove(job.meta().uid());
             orphans.leftBy(job);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         List<Pod> owned = claimer.claim(job);
         JobMemory memory = memories.computeIfAbsent(job.meta().uid(), any -> new JobMemory());
         if (!memory.catchUp(owned, pods)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         writer.confirm(job, owned, memory);
         try {

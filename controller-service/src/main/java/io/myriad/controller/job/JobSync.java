@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 
@@ -40,12 +40,11 @@ final class JobSync {
         this.now = writer.now();
     }
 
-    /** Returns the requeue delay, as a {@link Reconciler} does. */
-    long run() {
+    Requeue run() {
         long start = writer.context().nanoTime().getAsLong();
         boolean success = false;
         try {
-            long again = work();
+            Requeue again = work();
             success = true;
             return again;
         } finally {
@@ -53,7 +52,7 @@ final class JobSync {
         }
     }
 
-    private long work() {
+    private Requeue work() {
         if (status.time("startTime") == null && !spec.suspended()) {
             status.time("startTime", now);
         }
@@ -66,14 +65,14 @@ final class JobSync {
         if (outcome == null) {
             outcome = Outcome.of(spec, pods, tally, status.time("startTime"), now);
         }
-        long again = Math.max(Reconciler.DONE, Outcome.deadlineMillis(spec, status.time("startTime"), now));
+        Requeue again = Requeue.after(Outcome.deadlineMillis(spec, status.time("startTime"), now));
         RuntimeException failure = null;
         if (outcome != null) {
             delete(pods.active());
         } else {
             PodPlan plan = job.meta().terminating() ? null : PodPlan.of(spec, pods, tally, backoff, now);
             if (plan != null) {
-                again = earlier(again, plan.waitMillis());
+                again = again.orEarlier(Requeue.after(plan.waitMillis()));
                 try {
                     carryOut(plan, tally);
                 } catch (StatusException | TransportException e) {
@@ -91,10 +90,6 @@ final class JobSync {
             throw failure;
         }
         return again;
-    }
-
-    private static long earlier(long one, long other) {
-        return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
     }
 
     private void carryOut(PodPlan plan, Tally tally) {

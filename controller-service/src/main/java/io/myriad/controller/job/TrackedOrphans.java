@@ -12,7 +12,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.CachedObject;
@@ -99,12 +99,12 @@ final class TrackedOrphans implements InformerHandler<Pod> {
         return owner.kind().equals("Job") && owner.apiVersion().equals("batch/v1");
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Pod pod = pods.get(key);
         if (pod != null && pod.tracked() && abandoned(pod)) {
             writer.removeFinalizer(List.of(pod), JobPod.FINALIZER, removed -> {});
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private boolean abandoned(Pod pod) {

@@ -15,7 +15,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -65,19 +65,19 @@ public final class SimulatedLoadBalancers implements LoopController {
         return all;
     }
 
-    private long reconcile(Target target) {
+    private Requeue reconcile(Target target) {
         if (target.resource.equals(Resources.SERVICES)) {
             Service service = services.get(target.key);
             if (service != null && !service.unbalancedAddress().isEmpty()) {
                 give(target, addressFor(service.unbalancedAddress()));
             }
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         CachedObject ingress = ingresses.get(target.key);
         if (ingress != null && ingress.tree().path("status").path("loadBalancer").path("ingress").isEmpty()) {
             give(target, INGRESS_ADDRESS);
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void give(Target target, String address) {

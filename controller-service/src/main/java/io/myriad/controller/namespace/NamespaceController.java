@@ -28,7 +28,7 @@ import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -89,24 +89,24 @@ public final class NamespaceController implements LoopController {
         return LoopController.super.stop(graceMillis).whenComplete((done, error) -> progress.clear());
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         NamespaceInfo namespace = namespaces.get(key);
         if (namespace == null || !namespace.meta().terminating() || !namespace.finalizers().contains(FINALIZER)) {
             progress.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Progress known = progress.computeIfAbsent(key, any -> new Progress(context.nanoTime().getAsLong(), 0, 0));
         NamespaceDeletionStatus emptying = empty(key.name(), known.startedNanos);
         if (emptying.done()) {
             finish(key);
             progress.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         report(key, emptying);
         int left = emptying.objectsLeft();
         int vain = left < known.left ? 0 : known.vain + 1;
         progress.put(key, new Progress(known.startedNanos, vain, left));
-        return BACKOFF.delayMillis(vain);
+        return Requeue.after(BACKOFF.delayMillis(vain));
     }
 
     // ---- content deletion

@@ -23,7 +23,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -122,22 +122,22 @@ public final class NodeIpamController implements LoopController {
         return taken.stream().map(Cidr::toString).toList();
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         RangedNode node = nodes.get(key);
         if (node == null || node.terminating) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!node.ranges.isEmpty()) {
             mark(key, node.ranges, true);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         List<String> taken = take();
         if (taken.isEmpty()) {
             record(key, node, "CIDRNotAvailable");
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("uid", node.uid);
@@ -153,7 +153,7 @@ public final class NodeIpamController implements LoopController {
             record(key, node, "CIDRAssignmentFailed");
             throw refused;
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void record(ObjectKey key, RangedNode node, String status) {

@@ -26,7 +26,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -180,7 +180,7 @@ public final class NodeLifecycleController implements Controller {
     }
 
     /** Recomputes the state of all zones, once per monitor period. */
-    private long survey() {
+    private Requeue survey() {
         heartbeats.awake();
         Zones before = zones;
         Zones now = Zones.of(nodes.values(), options);
@@ -195,35 +195,34 @@ public final class NodeLifecycleController implements Controller {
             }
             nodes.keys().forEach(key -> loop.enqueue(key.name()));
         }
-        return options.monitorPeriodMillis();
+        return Requeue.after(options.monitorPeriodMillis());
     }
 
-    private long reconcile(String name) {
+    private Requeue reconcile(String name) {
         Node node = nodes.get("", name);
         if (node == null) {
             writes.forget(name);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(name)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         long graceNanos = TimeUnit.MILLISECONDS.toNanos(options.monitorGracePeriodMillis());
         long silentNanos = heartbeats.silentNanos(name);
         boolean lost = silentNanos >= graceNanos;
         if (lost && needsMark(node)) {
             if (leaseIsNewerAtServer(name) || heartbeats.silentNanos(name) < graceNanos) {
-                return Reconciler.RETRY;
+                return Requeue.RETRY;
             }
             markUnknown(name, node);
-            return Reconciler.RETRY; // continues once the informer has observed the write
+            return Requeue.RETRY; // continues once the informer has observed the write
         }
-        long again = taint(name, node);
+        Requeue again = taint(name, node);
         if (!NodeTaints.lostKey(node).isEmpty()) {
             markPodsNotReady(name);
         }
         reconcileLabels(name, node);
-        long quiet = lost ? 0 : untilCheck(graceNanos - silentNanos);
-        return again == 0 ? quiet : quiet == 0 ? again : Math.min(again, quiet);
+        return lost ? again : again.orEarlier(Requeue.after(untilCheck(graceNanos - silentNanos)));
     }
 
     /** Returns the delay in milliseconds for checking a node whose grace period ends after the given time. */
@@ -302,7 +301,7 @@ public final class NodeLifecycleController implements Controller {
      * Reconciles a node's taints with its conditions. Returns the requeue delay if the eviction rate limit defers a
      * taint.
      */
-    private long taint(String name, Node node) {
+    private Requeue taint(String name, Node node) {
         boolean lost = !NodeTaints.lostKey(node).isEmpty();
         boolean noExecute = false;
         long again = 0;
@@ -317,7 +316,7 @@ public final class NodeLifecycleController implements Controller {
         Instant now = context.clock().instant();
         List<Taint> wanted = NodeTaints.wanted(node, noExecute, now);
         if (wanted.equals(node.taints())) {
-            return again;
+            return Requeue.after(again);
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.meta().resourceVersion());
@@ -336,7 +335,7 @@ public final class NodeLifecycleController implements Controller {
         if (noExecute && !NodeTaints.markedLost(node)) {
             metrics.evicted(node.zone());
         }
-        return again;
+        return Requeue.after(again);
     }
 
     private void markPodsNotReady(String name) {

@@ -13,7 +13,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -75,16 +75,16 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         loop.start();
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject autoscaler = autoscalers.get(key);
         if (autoscaler == null) {
             writes.forget(key);
             histories.remove(key);
             tools.pods().forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = autoscaler.tree();
         JsonNode before = tree.path("status").deepCopy();
@@ -98,6 +98,6 @@ public final class HorizontalPodAutoscalerController implements LoopController {
                     .sub("status");
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, autoscalers, context.client().update(path, tree)));
         }
-        return options.syncPeriodMillis();
+        return Requeue.after(options.syncPeriodMillis());
     }
 }

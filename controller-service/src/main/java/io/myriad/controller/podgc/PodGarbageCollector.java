@@ -21,6 +21,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -67,7 +68,7 @@ public final class PodGarbageCollector implements LoopController {
         return loop;
     }
 
-    private long sweep() {
+    private Requeue sweep() {
         List<Pod> ending = new ArrayList<>();
         for (Pod pod : pods.values()) {
             if (pod.finished() || pod.meta().terminating()) {
@@ -87,7 +88,7 @@ public final class PodGarbageCollector implements LoopController {
                 remove(pod, "PodGC: node no longer exists");
             }
         }
-        return PERIOD_MILLIS;
+        return Requeue.after(PERIOD_MILLIS);
     }
 
     /**

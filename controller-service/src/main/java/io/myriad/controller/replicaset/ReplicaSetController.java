@@ -21,7 +21,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -96,16 +96,16 @@ public final class ReplicaSetController implements LoopController {
         loop.enqueueAfter(key, countDelays.millis(key));
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject workload = workloads.get(key);
         if (workload == null) {
             writes.forget(key);
             deleted.forget(key);
             countDelays.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = workload.tree();
         List<Pod> owned = claimer.claim(workload);
@@ -139,9 +139,9 @@ public final class ReplicaSetController implements LoopController {
             throw failure;
         }
         if (acted) {
-            return Reconciler.DONE; // the watch events of our writes requeue the key
+            return Requeue.NONE; // the watch events of our writes requeue the key
         }
-        return Availability.nextMillis(active, tree.path("spec").path("minReadySeconds").asInt(0), now);
+        return Requeue.after(Availability.nextMillis(active, tree.path("spec").path("minReadySeconds").asInt(0), now));
     }
 
     /** Returns the pods of all workloads with the same controller, used to rank pods by co-located replicas. */

@@ -27,7 +27,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControlLoop;
@@ -131,18 +131,18 @@ public final class ResourceClaimController implements LoopController {
         return loop;
     }
 
-    private long reconcile(Work work) {
+    private Requeue reconcile(Work work) {
         if (!work.pod) {
             reconcileClaim(work.key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ClaimingPod pod = pod(work.key);
         if (pod == null || pod.terminating() || pod.done()) {
             writes.forget(work.key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(work.key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         Map<String, String> names = new TreeMap<>();
         boolean changed = false;
@@ -162,7 +162,7 @@ public final class ResourceClaimController implements LoopController {
         if (pod.scheduled()) {
             pod.claimNames().forEach(name -> reserve(pod, new ObjectKey(work.key.namespace(), name)));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private boolean exists(ClaimingPod pod, ObjectKey key, String name) {

@@ -19,7 +19,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -91,9 +91,9 @@ public final class ResourceQuotaController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         if (quotas.get(key) == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(QUOTAS).in(key.namespace()).named(key.name());
         try {
@@ -101,23 +101,23 @@ public final class ResourceQuotaController implements LoopController {
             List<ApiObject> found = context.client().list(ApiPath.of(QUOTAS).in(key.namespace()),
                     Selection.fields("metadata.name=" + key.name()), 1, "").items();
             if (found.isEmpty()) {
-                return Reconciler.DONE;
+                return Requeue.NONE;
             }
             ObjectNode quota = found.getFirst().copy();
             ObjectNode status = count(key.namespace(), quota);
             if (Usage.same(quota.path("status"), status)) {
-                return PERIOD_MILLIS;
+                return Requeue.after(PERIOD_MILLIS);
             }
             // The resource version from before the count turns a concurrent charge by admission into a conflict.
             quota.set("status", status);
             context.client().update(path.sub("status"), quota);
-            return PERIOD_MILLIS;
+            return Requeue.after(PERIOD_MILLIS);
         } catch (StatusException refused) {
             if (refused.status().reason() == StatusReason.NOT_FOUND) {
-                return Reconciler.DONE;
+                return Requeue.NONE;
             }
             if (refused.status().reason() == StatusReason.CONFLICT) {
-                return GATHER_MILLIS;
+                return Requeue.after(GATHER_MILLIS);
             }
             throw refused;
         }

@@ -19,7 +19,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -68,11 +68,11 @@ public final class RootCaCertificatePublisher implements LoopController {
                 && !object.tree().path("metadata").path("annotations").path(DESCRIPTION_KEY).asString("").isEmpty();
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         long start = System.nanoTime();
         String code = "500";
         try {
-            long again = publish(key);
+            Requeue again = publish(key);
             code = "200";
             return again;
         } catch (StatusException e) {
@@ -86,11 +86,11 @@ public final class RootCaCertificatePublisher implements LoopController {
         }
     }
 
-    private long publish(ObjectKey key) {
+    private Requeue publish(ObjectKey key) {
         NamespaceInfo namespace = namespaces.get(key);
         Boolean right = configMaps.get(key.name(), CONFIG_MAP);
         if (namespace == null || !namespace.active() || Boolean.TRUE.equals(right)) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(Resources.CONFIG_MAPS).in(key.name());
         ObjectNode configMap = JsonNodeFactory.instance.objectNode();
@@ -113,6 +113,6 @@ public final class RootCaCertificatePublisher implements LoopController {
                 throw e;
             }
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -16,7 +16,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -63,7 +63,7 @@ public final class TrustBundlePublisher implements LoopController {
         return loop;
     }
 
-    private long reconcile() {
+    private Requeue reconcile() {
         ApiPath path = ApiPath.of(Resources.CLUSTER_TRUST_BUNDLES);
         String known = bundles.get(name);
         if (known == null) {
@@ -82,6 +82,6 @@ public final class TrustBundlePublisher implements LoopController {
                 ApiErrors.ignoreNotFound(() -> context.client().delete(path.named(key.name()), DeleteOptions.DEFAULT));
             }
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

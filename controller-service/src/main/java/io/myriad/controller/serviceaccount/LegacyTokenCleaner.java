@@ -24,6 +24,7 @@ import io.myriad.control.client.ListPage;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -90,13 +91,13 @@ public final class LegacyTokenCleaner implements LoopController {
         }
     }
 
-    private long sweep() {
+    private Requeue sweep() {
         Instant now = context.clock().instant();
         Instant limit = now.minus(unused);
         JsonNode tracking = context.client().find(TRACKING);
         LocalDate since = tracking == null ? null : date(tracking.path("data").path("since"));
         if (since == null || limit.isBefore(since.plusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC))) {
-            return PERIOD_MILLIS; // token usage has not been tracked for long enough
+            return Requeue.after(PERIOD_MILLIS); // token usage has not been tracked for long enough
         }
         for (ApiObject secret : list(Resources.SECRETS, "",
                 Selection.fields("type=kubernetes.io/service-account-token"))) {
@@ -106,7 +107,7 @@ public final class LegacyTokenCleaner implements LoopController {
                 ApiErrors.ignoreNotFound(() -> carryOut(verdict, secret, now));
             }
         }
-        return PERIOD_MILLIS;
+        return Requeue.after(PERIOD_MILLIS);
     }
 
     /** Whether a token Secret is auto-generated, that is, listed in its service account's {@code secrets}. */

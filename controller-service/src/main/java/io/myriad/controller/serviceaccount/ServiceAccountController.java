@@ -12,7 +12,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -49,10 +49,10 @@ public final class ServiceAccountController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         NamespaceInfo namespace = namespaces.get(key);
         if (namespace == null || !namespace.active() || accounts.get(key.name(), DEFAULT) != null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode account = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind",
                 "ServiceAccount");
@@ -65,6 +65,6 @@ public final class ServiceAccountController implements LoopController {
                 throw e;
             }
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -18,7 +18,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -92,10 +92,10 @@ public final class ServiceAccountTokenController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         TokenSecret secret = secrets.get(key);
         if (secret == null || secret.account().isEmpty()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         String accountUid = accounts.get(key.namespace(), secret.account());
         if (!isOf(secret, accountUid)) {
@@ -109,7 +109,7 @@ public final class ServiceAccountTokenController implements LoopController {
             String uid = accountUid;
             ApiErrors.ignoreNotFound(() -> complete(path, secret, uid));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private static boolean isOf(TokenSecret secret, @Nullable String accountUid) {

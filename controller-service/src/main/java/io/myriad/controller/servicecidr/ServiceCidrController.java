@@ -15,7 +15,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -65,30 +65,30 @@ public final class ServiceCidrController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         ServiceRange range = ranges.get(key);
         if (range == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (range.deleted() == null) {
             if (!range.protectedByFinalizer()) {
                 patchFinalizer(range, "finalizers");
             }
             report(range, "True", "", READY);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!range.isDispensable(ranges.values(), addresses.values())) {
             report(range, "False", "Terminating", IN_USE);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         long left = Duration.between(context.clock().instant(), range.deleted().plus(GRACE)).toMillis();
         if (left > 0) {
-            return left;
+            return Requeue.after(left);
         }
         if (range.protectedByFinalizer()) {
             patchFinalizer(range, "$deleteFromPrimitiveList/finalizers");
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void patchFinalizer(ServiceRange range, String directive) {

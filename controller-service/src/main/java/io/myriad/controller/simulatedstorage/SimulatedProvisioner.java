@@ -19,7 +19,7 @@ import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
@@ -90,20 +90,20 @@ public final class SimulatedProvisioner implements Controller {
      * Provisions or expands a claim's volume. The binder annotates such claims with the provisioner, and the scheduler
      * with the selected node.
      */
-    private long provide(ObjectKey key) {
+    private Requeue provide(ObjectKey key) {
         String lastReport = reported.remove(key);
         CachedClaim claim = claims.get(key);
         if (claim != null && claim.fields().needsExpansion()) {
             ApiErrors.ignoreNotFound(() -> resize(claim));
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (claim == null || !claim.fields().volumeName().isEmpty() || claim.fields().storageClassName() == null
                 || claim.meta().terminating()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         CachedStorageClass storageClass = classes.get("", claim.fields().storageClassName());
         if (storageClass == null || !storageClass.fields().provisioner().equals(NAME)) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode tree = claim.object().tree();
         JsonNode annotations = tree.path("metadata").path("annotations");
@@ -111,11 +111,11 @@ public final class SimulatedProvisioner implements Controller {
         if (!annotations.path(PROVISIONER).asString("").equals(NAME)
                 || storageClass.fields().waitsForFirstConsumer() && node.isEmpty()
                 || volumes.get("", SimulatedVolume.name(tree)) != null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         DataSource source = DataSource.of(tree);
         if (source != null && !source.isClaim() && !source.isSnapshot()) {
-            return Reconciler.DONE; // a volume populator creates the volume
+            return Requeue.NONE; // a volume populator creates the volume
         }
         String problem = source == null ? "" : problem(claim, source);
         if (!problem.isEmpty()) {
@@ -125,7 +125,7 @@ public final class SimulatedProvisioner implements Controller {
                         "failed to provision volume with StorageClass \"" + storageClass.name() + "\": " + problem));
             }
             reported.put(key, report);
-            return SOURCE_POLL_MILLIS;
+            return Requeue.after(SOURCE_POLL_MILLIS);
         }
         recorder.record(Event.normal(claim.object().reference(), "Provisioning",
                 "External provisioner is provisioning volume for claim \"" + key + "\""));
@@ -139,7 +139,7 @@ public final class SimulatedProvisioner implements Controller {
         }
         recorder.record(Event.normal(claim.object().reference(), "ProvisioningSucceeded",
                 "Successfully provisioned volume " + SimulatedVolume.name(tree)));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     /** Returns why a claim or snapshot cannot be used as a data source, or empty if it can. */
@@ -205,10 +205,10 @@ public final class SimulatedProvisioner implements Controller {
                 .equals(NAME);
     }
 
-    private long delete(ObjectKey key) {
+    private Requeue delete(ObjectKey key) {
         CachedVolume volume = volumes.get(key);
         if (volume == null || !volume.fields().phase().equals("Released") || volume.meta().terminating()) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         ObjectNode tree = volume.object().tree();
         if (isOurs(tree) && tree.path("spec").path("persistentVolumeReclaimPolicy").asString("").equals("Delete")) {
@@ -216,6 +216,6 @@ public final class SimulatedProvisioner implements Controller {
                     ApiPath.of(Resources.PERSISTENT_VOLUMES).named(key.name()),
                     DeleteOptions.ofUid(volume.meta().uid())));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

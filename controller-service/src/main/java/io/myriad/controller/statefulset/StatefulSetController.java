@@ -25,7 +25,7 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.history.Revision;
 import io.myriad.controller.history.RevisionHistory;
 import io.myriad.controller.history.Revisions;
@@ -102,17 +102,17 @@ public final class StatefulSetController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject object = sets.get(key);
         if (object == null) {
             writes.forget(key);
             history.forget(key);
             deleted.forget(key);
             countDelays.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = object.tree();
         StatefulSetView set = StatefulSetView.of(tree);
@@ -124,11 +124,11 @@ public final class StatefulSetController implements LoopController {
         if (object.meta().terminating()) {
             report(key, tree, set, owned, status.path("currentRevision").asString(""),
                     status.path("updateRevision").asString(""), Set.of(), now);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Revisions revisions = history.of(object, tree, status.path("collisionCount").asInt(0));
         if (revisions == null) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         Revision newest = revisions.newest();
         Revision current = revisions.named(status.path("currentRevision").asString(""));
@@ -149,7 +149,7 @@ public final class StatefulSetController implements LoopController {
                 .collect(Collectors.toSet());
         history.delete(revisions.surplus(one -> one == newest || one == current || used.contains(one.name()),
                 set.historyLimit()));
-        return Availability.nextMillis(owned, set.minReadySeconds(), now);
+        return Requeue.after(Availability.nextMillis(owned, set.minReadySeconds(), now));
     }
 
     private void report(ObjectKey key, ObjectNode tree, StatefulSetView set, List<Pod> owned, String current,

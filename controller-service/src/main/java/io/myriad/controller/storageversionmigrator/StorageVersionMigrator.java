@@ -24,7 +24,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -66,14 +66,14 @@ public final class StorageVersionMigrator implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Migration migration = migrations.get(key);
         if (migration == null || migration.over() && !migration.running() || !migration.isNext(migrations.values())) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         boolean[] again = new boolean[1];
         ApiErrors.ignoreNotFound(() -> again[0] = !advance(key.name()));
-        return again[0] ? Reconciler.RETRY : Reconciler.DONE;
+        return again[0] ? Requeue.RETRY : Requeue.NONE;
     }
 
     /** Performs the next step of a migration. Returns false if it must wait. */

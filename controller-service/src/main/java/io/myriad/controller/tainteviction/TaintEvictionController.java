@@ -14,7 +14,7 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -119,11 +119,11 @@ public final class TaintEvictionController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         Pod pod = pods.get(key);
         if (pod == null || pod.meta().terminating()) {
             scheduled.remove(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         Node node = nodes.get("", pod.nodeName());
         Instant now = context.clock().instant();
@@ -133,16 +133,16 @@ public final class TaintEvictionController implements LoopController {
             if (scheduled.remove(key) != null) {
                 record(key, "Cancelling deletion of Pod ");
             }
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (deadline.isAfter(now)) {
             scheduled.put(key, noticed);
-            return Math.max(1, Duration.between(now, deadline).toMillis());
+            return Requeue.after(Math.max(1, Duration.between(now, deadline).toMillis()));
         }
         record(key, "Marking for deletion Pod ");
         DISRUPTION.evict(pod, context.client(), now);
         scheduled.remove(key);
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void record(ObjectKey key, String what) {

@@ -9,7 +9,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -47,7 +47,7 @@ public final class TtlController implements LoopController {
         return Integer.toString(ttl.seconds());
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         String known = nodes.get(key);
         String wanted = wanted();
         if (known != null && !known.equals(wanted)) {
@@ -56,6 +56,6 @@ public final class TtlController implements LoopController {
             ApiErrors.ignoreNotFound(() -> context.client().patch(ApiPath.of(Resources.NODES).named(key.name()),
                     PatchType.MERGE, patch));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

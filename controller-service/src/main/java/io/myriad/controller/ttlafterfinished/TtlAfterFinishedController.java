@@ -13,7 +13,7 @@ import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -46,14 +46,17 @@ public final class TtlAfterFinishedController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject job = jobs.get(key);
         Instant expiry = job == null ? null : Expiry.of(job.tree());
-        if (expiry != null && remainingMillis(expiry) == 0) {
-            ApiErrors.ignoreNotFound(() -> deleteIfExpired(key));
-            return Reconciler.DONE;
+        if (expiry == null) {
+            return Requeue.NONE;
         }
-        return expiry == null ? Reconciler.DONE : remainingMillis(expiry);
+        long remainingMillis = remainingMillis(expiry);
+        if (remainingMillis == 0) {
+            ApiErrors.ignoreNotFound(() -> deleteIfExpired(key));
+        }
+        return Requeue.after(remainingMillis);
     }
 
     private long remainingMillis(Instant expiry) {

@@ -31,7 +31,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -209,7 +209,7 @@ public final class AttachDetachController implements LoopController {
         return keys;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         String node = key.name();
         Map<String, NeededVolume> needed = needed(node);
         Map<String, Attachment> there = new TreeMap<>();
@@ -241,7 +241,7 @@ public final class AttachDetachController implements LoopController {
                 attachments.detach(attachment);
             }
         }
-        return waits ? LOOK_AGAIN_MILLIS : Reconciler.DONE;
+        return waits ? Requeue.after(LOOK_AGAIN_MILLIS) : Requeue.NONE;
     }
 
     /** Returns the volumes that a node's pods need, by attachment name. */

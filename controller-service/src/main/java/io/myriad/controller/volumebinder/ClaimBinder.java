@@ -14,7 +14,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -104,14 +104,14 @@ final class ClaimBinder implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedClaim claim = claims.get(key);
         if (claim == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ObjectNode tree = claim.object().tree();
         ApiErrors.ignoreNotFound(() -> {
@@ -123,7 +123,7 @@ final class ClaimBinder implements LoopController {
                 bindToWanted(claim, tree);
             }
         });
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     // ---- claims without a volume name

@@ -7,7 +7,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
@@ -59,11 +59,11 @@ public final class VolumeBinderController implements Controller {
         }));
     }
 
-    private long wakeWaiting(String className) {
+    private Requeue wakeWaiting(String className) {
         for (CachedClaim claim : claims.byIndex(ClusterInformers.UNBOUND_CLAIMS_BY_CLASS, className)) {
             binder.loop().enqueue(claim.meta().key());
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -60,17 +60,17 @@ final class VolumeReclaimer implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedVolume volume = volumes.get(key);
         if (volume == null) {
             writes.forget(key);
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         if (!writes.seen(key)) {
-            return Reconciler.RETRY;
+            return Requeue.RETRY;
         }
         ApiErrors.ignoreNotFound(() -> settle(key, volume, volume.object().tree()));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     private void settle(ObjectKey key, CachedVolume volume, ObjectNode tree) {

@@ -7,7 +7,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -46,12 +46,12 @@ public final class VolumeExpanderController implements LoopController {
                 .map(claim -> claim.meta().key()).toList();
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedClaim claim = claims.get(key);
         if (claim != null && claim.fields().needsExpansion()) {
             recorder.record(Event.normal(claim.object().reference(), "ExternalExpanding",
                     "waiting for an external controller to expand this PVC"));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

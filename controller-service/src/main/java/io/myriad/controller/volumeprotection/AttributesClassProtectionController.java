@@ -6,7 +6,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -72,13 +72,13 @@ public final class AttributesClassProtectionController implements LoopController
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedObject attributesClass = classes.get(key);
         if (attributesClass != null) {
             protection.settle(attributesClass,
                     () -> volumes.countByIndex(ClusterInformers.VOLUMES_BY_ATTRIBUTES_CLASS, key.name()) > 0
                             || claims.countByIndex(ClusterInformers.CLAIMS_BY_ATTRIBUTES_CLASS, key.name()) > 0);
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -15,7 +15,7 @@ import io.myriad.control.client.Selection;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
@@ -87,10 +87,10 @@ public final class ClaimProtectionController implements LoopController {
         }
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedClaim claim = claims.get(key);
         if (claim == null) {
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }
         List<Pod> users = pods.byIndex(ClusterInformers.PODS_BY_CLAIM, key.toString());
         if (!claim.meta().terminating() && claim.fields().phase().equals("Bound")) {
@@ -99,7 +99,7 @@ public final class ClaimProtectionController implements LoopController {
         }
         protection.settle(claim.object(),
                 () -> users.stream().anyMatch(pod -> ClaimUsage.keeps(pod, claim)) || isKeptByUnseenPod(claim));
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 
     /**

@@ -3,7 +3,7 @@ package io.myriad.controller.volumeprotection;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
@@ -29,11 +29,11 @@ public final class VolumeProtectionController implements LoopController {
         return loop;
     }
 
-    private long reconcile(ObjectKey key) {
+    private Requeue reconcile(ObjectKey key) {
         CachedVolume volume = volumes.get(key);
         if (volume != null) {
             protection.settle(volume.object(), () -> volume.fields().phase().equals("Bound"));
         }
-        return Reconciler.DONE;
+        return Requeue.NONE;
     }
 }

@@ -20,7 +20,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.informer.InformerFactory;
-import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.controller.model.ClusterInformers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +40,7 @@ class ControlLoopTest {
             new ClusterInformers(new InformerFactory(client, registry)), registry, InstantSource.system(),
             nanos::get, new Random(1), afterStart::add), 1, () -> EVERYTHING, key -> {
                 reconciled.add(key);
-                return Reconciler.DONE;
+                return Requeue.NONE;
             });
 
     @AfterEach

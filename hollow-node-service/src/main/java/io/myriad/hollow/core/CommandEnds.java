@@ -58,7 +58,8 @@ public final class CommandEnds {
         }
         return seconds == 0 && exitCode == 0
                 ? behavior
-                : behavior.withExit(behavior.container(), seconds == 0 ? -1 : (int) Math.min(seconds, Integer.MAX_VALUE),
+                : behavior.withExit(behavior.container(),
+                        seconds == 0 ? -1 : (int) Math.min(seconds, Integer.MAX_VALUE),
                         exitCode == 0 ? -1 : exitCode);
     }
 

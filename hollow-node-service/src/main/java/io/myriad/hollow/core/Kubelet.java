@@ -241,7 +241,8 @@ final class Kubelet {
             Instant now = context.clock().instant();
             // A slow response does not count as expiry: status updates from all nodes would keep a slow server
             // overloaded.
-            boolean hadEnded = !first && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(lastLeaseAttempt);
+            boolean hadEnded = !first
+                    && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(lastLeaseAttempt);
             long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
             boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
             renewed = now;

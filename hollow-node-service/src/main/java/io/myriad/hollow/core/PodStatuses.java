@@ -118,7 +118,8 @@ final class PodStatuses {
 
     private static ContainerState initState(Container container, PodRun run) {
         if (!container.sidecar()) {
-            return new ContainerState.Terminated(0, 0, run.containers().sandboxCreated(), run.containers().sandboxCreated());
+            return new ContainerState.Terminated(0, 0, run.containers().sandboxCreated(),
+                    run.containers().sandboxCreated());
         }
         return run.hasEnded()
                 ? run.stoppedAfter(run.containers().sandboxCreated())
@@ -163,7 +164,9 @@ final class PodStatuses {
         boolean sandbox = !run.addresses().isEmpty() && !run.hasEnded();
         condition(conditions, pod, "PodReadyToStartContainers", sandbox, "PodSandboxNotReady",
                 run.hasEnded() ? "pod sandbox is not ready" : "no pod sandbox exists",
-                sandbox ? run.containers().sandboxCreated() : run.hasEnded() ? run.containers().lastTransition() : run.accepted());
+                sandbox
+                        ? run.containers().sandboxCreated()
+                        : run.hasEnded() ? run.containers().lastTransition() : run.accepted());
         List<Container> init = pod.spec().initContainers();
         boolean initialized = init.isEmpty() || run.containers().areInitialized();
         ObjectNode condition = condition(conditions, pod, "Initialized", initialized, "ContainersNotInitialized",

@@ -27,7 +27,8 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
     static ContainerRun find(JsonNode pod, String container, boolean previous) {
         String name = pod.path("metadata").path("name").asString("");
         if (spec(pod, container) == null) {
-            throw new RequestRejectedException(404, "container \"" + container + "\" not found in pod \"" + name + "\"");
+            throw new RequestRejectedException(404,
+                    "container \"" + container + "\" not found in pod \"" + name + "\"");
         }
         String which = "container \"" + container + "\" in pod \"" + name + "\"";
         JsonNode status = named(pod.path("status"), STATUSES, container);

@@ -36,8 +36,9 @@ record KubeletAuthorizer(ClientAuthorizer clients) {
             case YES -> {
             }
             case UNKNOWN_CLIENT -> throw new RequestRejectedException(401, "Unauthorized");
-            case NO -> throw new RequestRejectedException(403, "Forbidden (verb=" + verb(request) + ", resource=nodes, subresource(s)=["
-                    + String.join(" ", subresources(request)) + "])\n");
+            case NO -> throw new RequestRejectedException(403,
+                    "Forbidden (verb=" + verb(request) + ", resource=nodes, subresource(s)=["
+                            + String.join(" ", subresources(request)) + "])\n");
             case NOT_ANSWERED -> throw new RequestRejectedException(503, "Service Unavailable");
         }
     }

@@ -72,7 +72,8 @@ final class Sessions {
                 throw new RequestRejectedException(429, "too many sessions in containers: " + SESSIONS_MAX);
             }
             if (byNamespace.getOrDefault(namespace, 0) >= NAMESPACE_SESSIONS_MAX) {
-                throw new RequestRejectedException(429, "too many sessions in namespace " + namespace + ": " + NAMESPACE_SESSIONS_MAX);
+                throw new RequestRejectedException(429,
+                        "too many sessions in namespace " + namespace + ": " + NAMESPACE_SESSIONS_MAX);
             }
             count(namespace, 1);
         }

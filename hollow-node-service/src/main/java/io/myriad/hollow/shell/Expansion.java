@@ -63,8 +63,10 @@ final class Expansion {
                 switch (part) {
                     case Part.Text text -> add(text.text(), text.quoted(), splitsText);
                     case Part.ParameterExpansion variable -> expand(variable, splits);
-                    case Part.CommandSubstitution output -> add(shell.output(output.commands()), output.quoted(), splits);
-                    case Part.ArithmeticExpansion sum -> add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
+                    case Part.CommandSubstitution output ->
+                        add(shell.output(output.commands()), output.quoted(), splits);
+                    case Part.ArithmeticExpansion sum ->
+                        add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
                 }
             }
         } finally {

@@ -192,7 +192,8 @@ final class WordParser {
             if (script.take(operator)) {
                 // A pattern has its own quoting, even within double quotes.
                 boolean pattern = operator.startsWith("%") || operator.startsWith("#");
-                return new Part.ParameterExpansion(name, operator, new WordParser(script).argument(quoted && !pattern), quoted);
+                return new Part.ParameterExpansion(name, operator, new WordParser(script).argument(quoted && !pattern),
+                        quoted);
             }
         }
         throw badSubstitution();

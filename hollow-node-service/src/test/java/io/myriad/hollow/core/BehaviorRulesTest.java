@@ -62,7 +62,8 @@ class BehaviorRulesTest {
             "localhost, localhost:5000/a, false", "*:V1-*, a:V1-rc, true", "*/payment:2.*, shop/payment:2.1, true",
             "*/app:*, app:1, false"})
     void anImageMatchesHoweverItIsWritten(String pattern, String image, boolean matches) {
-        assertThat(ImageName.equivalentNames(image).anyMatch(RuleField.IMAGES.glob(pattern)::matches)).isEqualTo(matches);
+        assertThat(ImageName.equivalentNames(image).anyMatch(RuleField.IMAGES.glob(pattern)::matches))
+                .isEqualTo(matches);
         assertThat(RuleField.IMAGES.problem(pattern)).isEmpty();
     }
 

@@ -198,9 +198,7 @@ public final class KeyVersion {
         return Slice.EMPTY;
     }
 
-    boolean isResident() {
-        return isResident(bytes());
-    }
+    boolean isResident() { return isResident(bytes()); }
 
     boolean isMarked() { return (order & MARKED) != 0; }
 

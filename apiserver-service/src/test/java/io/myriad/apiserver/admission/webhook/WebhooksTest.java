@@ -143,7 +143,7 @@ class WebhooksTest {
     }
 
     private Configurations<List<Webhook>> configured(ObjectNode configuration) {
-        return Configurations.inApi(() -> List.of(Webhook.of(configuration)));
+        return new Configurations<>(List::of, () -> List.of(Webhook.of(configuration)));
     }
 
     private WebhookClient client() {

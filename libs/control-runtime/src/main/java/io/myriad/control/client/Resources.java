@@ -46,8 +46,6 @@ public final class Resources {
             "servicecidrs");
     public static final GroupVersionResource IP_ADDRESSES = new GroupVersionResource("networking.k8s.io", "v1",
             "ipaddresses");
-    public static final GroupVersionResource PRIORITY_CLASSES = new GroupVersionResource("scheduling.k8s.io", "v1",
-            "priorityclasses");
     public static final GroupVersionResource POD_DISRUPTION_BUDGETS = new GroupVersionResource("policy", "v1",
             "poddisruptionbudgets");
     public static final GroupVersionResource STORAGE_CLASSES = storage("storageclasses");

@@ -7,12 +7,5 @@ package io.myriad.control.queue;
  */
 @FunctionalInterface
 public interface Reconciler<K> {
-    /** No requeue: wait for the next change. */
-    long DONE = 0;
-
-    /** Requeue with the key's retry backoff, typically because a cache is stale. */
-    long RETRY = -1;
-
-    /** Reconciles a key. Returns the requeue delay in milliseconds, or {@link #DONE} or {@link #RETRY}. */
-    long reconcile(K key) throws InterruptedException;
+    Requeue reconcile(K key) throws InterruptedException;
 }

@@ -87,14 +87,14 @@ public final class Workers<K> {
 
     private void work(K key) throws InterruptedException {
         try {
-            long again = reconciler.reconcile(key);
-            if (again == Reconciler.RETRY) {
+            Requeue requeue = reconciler.reconcile(key);
+            if (requeue.rateLimited()) {
                 queue.retry(key);
                 return;
             }
             queue.forget(key);
-            if (again > 0) {
-                queue.addAfter(key, again);
+            if (requeue.delayMillis() > 0) {
+                queue.addAfter(key, requeue.delayMillis());
             }
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.CONFLICT) {

@@ -202,7 +202,7 @@ class WorkQueueTest {
         Semaphore taken = new Semaphore(0);
         Workers<String> workers = Workers.start(real, 50, key -> {
             taken.release();
-            return Reconciler.DONE;
+            return Requeue.NONE;
         });
         Random random = new Random(2);
         for (int round = 0; round < 300; round++) {
@@ -238,7 +238,7 @@ class WorkQueueTest {
                     all.countDown();
                 }
             }
-            return runs.incrementAndGet() % 7 == 0 ? Reconciler.RETRY : Reconciler.DONE;
+            return runs.incrementAndGet() % 7 == 0 ? Requeue.RETRY : Requeue.NONE;
         });
         List<Thread> adders = new ArrayList<>();
         for (int t = 0; t < 4; t++) {
@@ -270,7 +270,7 @@ class WorkQueueTest {
                 case 3 -> throw new StackOverflowError("too deep");
                 default -> done.countDown();
             }
-            return Reconciler.DONE;
+            return Requeue.NONE;
         }, (key, failure) -> defects.add(failure.getMessage()));
         real.add("a");
         assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
@@ -294,7 +294,7 @@ class WorkQueueTest {
                 interrupted.incrementAndGet();
                 throw e;
             }
-            return Reconciler.DONE;
+            return Requeue.NONE;
         });
         real.add("a");
         started.await();
