@@ -15,15 +15,12 @@ import org.slf4j.LoggerFactory;
 import io.myriad.scheduler.core.Algorithm;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Decision;
-import io.myriad.scheduler.core.Diagnosis;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.ExtensionPoint;
 import io.myriad.scheduler.core.Placer;
-import io.myriad.scheduler.core.Preemptor;
 import io.myriad.scheduler.core.VolumeNeeds;
 import io.myriad.scheduler.device.AllocationException;
 import io.myriad.scheduler.device.DeviceClaim;
-import io.myriad.scheduler.model.DisruptionBudget;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.queue.ClusterEvent;
@@ -64,10 +61,9 @@ public final class SchedulingLoop {
     private final List<Input> batch = new ArrayList<>(INPUTS_PER_STEP);
     private final Map<String, Pod> placed = new HashMap<>();
     private final Map<String, Binding> binding = new HashMap<>();
-    private final Map<String, DisruptionBudget> budgets = new HashMap<>();
-    private final Map<String, String> nominations = new HashMap<>();
     private final AwaitedClaims awaited = new AwaitedClaims();
     private final DeviceBinding devices;
+    private final FailureHandler failures;
     private boolean synced;
     private boolean leading;
     private long flushMillis;
@@ -81,6 +77,7 @@ public final class SchedulingLoop {
         this.writer = writer;
         this.listener = listener;
         this.devices = new DeviceBinding(cluster.devices(), writer, listener);
+        this.failures = new FailureHandler(cluster, queue, writer, listener);
     }
 
     // ---- driving
@@ -164,13 +161,7 @@ public final class SchedulingLoop {
             case Input.NamespaceSeen seen -> cluster.setNamespace(seen.name(), seen.labels());
             case Input.ServiceSeen seen -> cluster.setService(seen.namespace(), seen.name(), seen.selector());
             case Input.WorkloadSeen seen -> cluster.setWorkload(seen.namespace(), seen.workload(), seen.selector());
-            case Input.BudgetSeen seen -> {
-                if (seen.now() == null) {
-                    budgets.remove(seen.namespace() + "/" + seen.name());
-                } else {
-                    budgets.put(seen.namespace() + "/" + seen.name(), seen.now());
-                }
-            }
+            case Input.BudgetSeen seen -> failures.setBudget(seen.namespace(), seen.name(), seen.now());
             case Input.ClaimSeen seen -> claimSeen(seen, nowMillis);
             case Input.VolumeSeen seen -> {
                 cluster.volumes().setVolume(seen.name(), seen.now());
@@ -245,7 +236,7 @@ public final class SchedulingLoop {
             podPlaced(now, nowMillis);
         } else if (now.pending() != null && algorithms.containsKey(now.pending().schedulerName())
                 && !placed.containsKey(now.uid())) {
-            followNomination(now, now.pending().nominatedNode());
+            failures.followNomination(now, now.pending().nominatedNode());
             queue.seen(devices.gated(now), nowMillis);
         }
     }
@@ -266,7 +257,7 @@ public final class SchedulingLoop {
             queue.happened(new ClusterEvent.PodRemoved(known), nowMillis);
         }
         if (!binding.containsKey(now.uid())) {
-            withdraw(now.uid());
+            failures.clearNomination(now.uid());
             queue.gone(now.uid());
         }
     }
@@ -281,7 +272,7 @@ public final class SchedulingLoop {
             devices.release(known);
             binding.remove(uid); // no answer will come
         }
-        withdraw(uid);
+        failures.clearNomination(uid);
         queue.gone(uid);
         if (known != null) {
             queue.happened(new ClusterEvent.PodRemoved(known), nowMillis);
@@ -394,13 +385,13 @@ public final class SchedulingLoop {
             switch (decision) {
                 case Decision.Place place -> assume(queued, place, startNanos, nowMillis);
                 case Decision.Refuse refuse ->
-                    refuse(queued, algorithm.preemptor(), refuse, nowMillis, startNanos);
+                    failures.refuse(queued, algorithm.preemptor(), refuse, nowMillis, startNanos);
             }
         } catch (ExtenderException | AllocationException e) {
             log.warn("Failed to schedule pod {}: {}", pod.key(), e.getMessage());
             listener.attempted("error", queued, System.nanoTime() - startNanos);
             queue.failed(queued, nowMillis);
-            explain(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
+            failures.explain(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
         } catch (RuntimeException | Error e) {
             log.error("Failed to schedule pod {}", pod.key(), e);
             Pod assumed = placed.get(pod.uid());
@@ -410,7 +401,7 @@ public final class SchedulingLoop {
             }
             listener.attempted("error", queued, System.nanoTime() - startNanos);
             queue.failed(queued, nowMillis);
-            explain(pod, "SchedulerError", e.toString(), "");
+            failures.explain(pod, "SchedulerError", e.toString(), "");
         }
         return true;
     }
@@ -441,7 +432,7 @@ public final class SchedulingLoop {
         cluster.addPod(assumed);
         placed.put(assumed.uid(), assumed);
         binding.put(assumed.uid(), new Binding(queued, startNanos, reservedNanos));
-        withdraw(assumed.uid());
+        failures.clearNomination(assumed.uid());
         VolumeNeeds volumes = cluster.volumes().needs(assumed);
         Node target = cluster.node(place.node());
         VolumeNeeds.Supply supply = volumes.unbound().isEmpty() || target == null ? null : volumes.supply(target);
@@ -506,97 +497,11 @@ public final class SchedulingLoop {
                 listener.attempted("error", queued, nanos);
                 if (queue.get(pod.uid()) != null) {
                     queue.failed(queued, nowMillis);
-                    explain(queued.pod(), "SchedulerError", bound.error(), "");
+                    failures.explain(queued.pod(), "SchedulerError", bound.error(), "");
                 }
             }
             case BOUND -> throw new IllegalArgumentException("bound");
         }
     }
 
-    private void refuse(QueuedPod queued, Preemptor preemptor, Decision.Refuse refusal, long nowMillis,
-            long startNanos) {
-        Pod pod = queued.pod();
-        Diagnosis diagnosis = refusal.diagnosis();
-        if (refusal.idle() != null) {
-            writer.deallocate(refusal.idle());
-        }
-        String preemption = "";
-        String nominated = "";
-        if (!diagnosis.isNoNodes()) {
-            long start = System.nanoTime();
-            Preemptor.Outcome outcome = preemptor.find(pod, diagnosis, budgets.values());
-            listener.passed(ExtensionPoint.POST_FILTER, queued.profile(), outcome.node() != null,
-                    System.nanoTime() - start);
-            preemption = outcome.message();
-            listener.preempted(outcome.victims().size());
-            displace(pod, outcome, nowMillis);
-            nominated = outcome.node();
-        }
-        listener.attempted("unschedulable", queued, System.nanoTime() - startNanos);
-        queue.refused(queued, diagnosis.plugins(), nowMillis);
-        explain(pod, "Unschedulable", refusal.message(preemption), nominated);
-    }
-
-    /** Makes room: ends the victims, and keeps the place free for the pod. */
-    private void displace(Pod pod, Preemptor.Outcome outcome, long nowMillis) {
-        String node = outcome.node();
-        if (node == null) {
-            return;
-        }
-        withdraw(pod.uid());
-        if (node.isEmpty()) {
-            return;
-        }
-        for (Pod victim : outcome.victims()) {
-            if (!victim.terminating()) {
-                writer.displace(victim, pod);
-            }
-        }
-        for (Pod other : cluster.nominatedOn(node)) {
-            if (other.priority() < pod.priority()) {
-                withdraw(other.uid());
-                writer.explain(other, null, "");
-                queue.activate(other.uid(), "PreemptedNomination", nowMillis);
-            }
-        }
-        nominate(pod, node);
-    }
-
-    /** Tells the user, and keeps the place for the pod in its status: null leaves it as it is. */
-    private void explain(Pod pod, String reason, String message, @Nullable String nominatedNode) {
-        writer.event(pod, true, "FailedScheduling", "Scheduling", message);
-        Pod.Pending pending = pod.pending();
-        Pod.Condition condition = new Pod.Condition(false, reason, message);
-        boolean told = pending != null && condition.equals(pending.condition());
-        boolean placeKnown = nominatedNode == null
-                || pending != null && nominatedNode.equals(pending.nominatedNode());
-        if (!told || !placeKnown) {
-            writer.explain(pod, told ? null : condition, placeKnown ? null : nominatedNode);
-        }
-    }
-
-    /** The API's word on where room is being made counts, unless it has not heard of ours yet. */
-    private void followNomination(Pod now, String node) {
-        Pod known = queue.get(now.uid());
-        String before = known == null || known.pending() == null ? "" : known.pending().nominatedNode();
-        if (!node.isEmpty()) {
-            nominate(now, node);
-        } else if (!before.isEmpty()) {
-            withdraw(now.uid());
-        }
-    }
-
-    private void nominate(Pod pod, String node) {
-        if (!node.equals(nominations.get(pod.uid()))) {
-            withdraw(pod.uid());
-            cluster.nominate(pod, node);
-            nominations.put(pod.uid(), node);
-        }
-    }
-
-    private void withdraw(String uid) {
-        if (nominations.remove(uid) != null) {
-            cluster.withdraw(uid);
-        }
-    }
 }
