@@ -52,6 +52,8 @@
     <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
+    <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
+    <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- JVMs that share the test classes of a module whose tests often wait for processes, disks or deadlines. -->
     <test.jvms>1</test.jvms>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -313,6 +315,45 @@
   <build>
     <pluginManagement>
       <plugins>
+        <!-- The plain jar of a service stays its main artifact, because all-in-one and tests depend on it. -->
+        <plugin>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-maven-plugin</artifactId>
+          <configuration>
+            <classifier>exec</classifier>
+            <jvmArguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvmArguments>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+              </manifestEntries>
+            </archive>
+          </configuration>
+        </plugin>
+        <!-- The commit for /actuator/info and /version. A build without Git has none. -->
+        <plugin>
+          <groupId>io.github.git-commit-id</groupId>
+          <artifactId>git-commit-id-maven-plugin</artifactId>
+          <executions>
+            <execution>
+              <phase>prepare-package</phase>
+            </execution>
+          </executions>
+          <configuration>
+            <verbose>false</verbose>
+            <useNativeGit>true</useNativeGit>
+            <failOnNoGitDirectory>false</failOnNoGitDirectory>
+            <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+            <includeOnlyProperties>
+              <includeOnlyProperty>^git.(commit.id|dirty)$</includeOnlyProperty>
+            </includeOnlyProperties>
+          </configuration>
+        </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>

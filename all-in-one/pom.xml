@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>all-in-one</artifactId>
-  <description>Every service in one process, as sibling Spring contexts</description>
+  <description>Every service in one process, with one Actuator</description>
 
   <dependencies>
     <dependency>

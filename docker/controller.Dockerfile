@@ -6,13 +6,14 @@
 #
 # The base image needs a Java 25 runtime on its PATH and a bash; any will do where nothing can be pulled.
 ARG BASE_IMAGE=eclipse-temurin:25-jre
-FROM ${BASE_IMAGE}
 
-# The same for every service, so that their images share this layer.
-COPY all-in-one/target/lib/ all-in-one/target/all-in-one-*.jar /opt/myriad/lib/
+FROM ${BASE_IMAGE} AS extracted
+COPY controller-service/target/controller-service-*-exec.jar /tmp/service.jar
+RUN java -Djarmode=tools -jar /tmp/service.jar extract --destination /opt/myriad
+
+FROM ${BASE_IMAGE}
+COPY --from=extracted /opt/myriad/ /opt/myriad/
 COPY docker/bin/ /usr/local/bin/
-# Used in a pod only: publishes the leader to the cluster that runs the pod.
-COPY libs/leader-starter/target/lib/ libs/leader-starter/target/leader-starter-*.jar /opt/myriad/leader-publisher/
 
 USER 10001:10001
 EXPOSE 10257

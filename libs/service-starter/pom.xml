@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>service-starter</artifactId>
-  <description>A service as a Spring application: life cycle, health and metrics on a management port</description>
+  <description>The Spring Boot starter of all services: flags as properties, lifecycle, logging and the Actuator</description>
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
@@ -17,6 +17,14 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>flags</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>metrics</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

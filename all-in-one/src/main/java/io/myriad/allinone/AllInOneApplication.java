@@ -2,107 +2,80 @@ package io.myriad.allinone;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.web.context.reactive.AnnotationConfigReactiveWebApplicationContext;
+import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Import;
 
-import io.myriad.management.HeapSizer;
+import io.myriad.flags.FlagValues;
 import io.myriad.metrics.HeapShare;
+import io.myriad.starter.MyriadService;
+import io.myriad.starter.ServiceApplication;
 
 /**
- * All services in one process: {@code --arguments=FILE} says which and with which flags ({@link ArgumentsFile}). When the
- * file changes, the services that have changed in it are restarted, stopped or added.
+ * All services in one process. {@code --arguments=FILE} says which services run and with which flags. Each has an
+ * application context of its own, with the same configuration as in its own process, so that it can be restarted alone.
+ * The context of this application has the Actuator, and is refreshed while the services start.
  *
- * <p>A service that fails to start is retried with a backoff while the others keep running. The process exits if no service
- * runs, or with {@code --exit-on-failure} at the first failure.
+ * <p>
+ * The process exits if no service runs, or with {@code --exit-on-failure} at the first failure.
  */
+@SpringBootConfiguration(proxyBeanMethods = false)
+@MyriadService(flags = AllInOneFlags.class)
+@Import(ActuatorConfiguration.class)
 public final class AllInOneApplication {
     private static final Logger log = LoggerFactory.getLogger(AllInOneApplication.class);
-    private static final String ARGUMENTS_FLAG = "--arguments=";
-    private static final String EXIT_FLAG = "--exit-on-failure";
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final long FIRST_RETRY_SECONDS = 1;
-    private static final long LONGEST_RETRY_SECONDS = 30;
 
-    private final ArgumentsFile file;
-    private final ServiceGroup services;
-    private final boolean exitOnFailure;
-
-    AllInOneApplication(ArgumentsFile file, ServiceGroup services, boolean exitOnFailure) {
-        this.file = file;
-        this.services = services;
-        this.exitOnFailure = exitOnFailure;
+    /** Runs until the process is asked to terminate; then each service stops before its dependencies. */
+    public static void main(String... arguments) {
+        HeapShare.shareAmongServices();
+        SpringApplication application = new SpringApplication(AllInOneApplication.class);
+        // ProcessActuator opens the web servers.
+        application.setApplicationContextFactory(type -> type == WebApplicationType.REACTIVE
+                ? new AnnotationConfigReactiveWebApplicationContext()
+                : new AnnotationConfigApplicationContext());
+        application.addInitializers(AllInOneApplication::startServices);
+        ServiceApplication.run(application, arguments);
     }
 
-    /** Runs until the process is asked to end; then every service stops before those that it needs. */
-    public static void main(String... arguments) {
-        boolean exitOnFailure = arguments.length == 2 && List.of(arguments).getLast().equals(EXIT_FLAG);
-        if (arguments.length != (exitOnFailure ? 2 : 1) || !arguments[0].startsWith(ARGUMENTS_FLAG)) {
-            System.err.println("all-in-one: expects " + ARGUMENTS_FLAG + "FILE [" + EXIT_FLAG + "]");
-            System.exit(1);
+    private static void startServices(ConfigurableApplicationContext context) {
+        String file = context.getEnvironment().getProperty("myriad.all-in-one.arguments", "");
+        FlagValues.require(!file.isEmpty(), "--arguments", "must be specified");
+        boolean exitOnFailure = context.getEnvironment().getProperty("myriad.all-in-one.exit-on-failure", Boolean.class,
+                false);
+        ServiceHost host = new ServiceHost(context.getEnvironment());
+        context.getBeanFactory().registerSingleton("serviceHost", host);
+        if (!(context instanceof ReactiveWebApplicationContext)) {
+            host.withoutActuator();
         }
-        HeapShare.shareAmongServices();
-        HeapSizer.start();
-        Path path = Path.of(arguments[0].substring(ARGUMENTS_FLAG.length()));
-        ServiceGroup services = new ServiceGroup(Services.ALL, name -> {
+        ServiceGroup services = new ServiceGroup(host.definitions(), name -> {
             log.error("Service {} stopped unexpectedly, exiting for restart", name);
-            // Not on this thread: it is the one that closes the service's context.
+            // This thread closes the service's context, which the shutdown hook waits for.
             new Thread(() -> System.exit(1), "exit").start();
         });
         Runtime.getRuntime().addShutdownHook(new Thread(services::close, "shutdown"));
+        Thread.ofPlatform().name("services")
+                .start(() -> follow(new ArgumentsFile(Path.of(file)), services, exitOnFailure));
+    }
+
+    private static void follow(ArgumentsFile file, ServiceGroup services, boolean exitOnFailure) {
         try {
-            new AllInOneApplication(new ArgumentsFile(path), services, exitOnFailure).run();
+            new ArgumentsFollower(file, services, exitOnFailure).run();
         } catch (ServiceStartException e) {
-            log.debug("failed", e);
+            log.debug("Startup failed", e);
             services.close();
-            // Last of all, for the last line of a log is what its reader sees first.
+            // Last, because the command shows the last line of the log.
             log.error("{}", e.getMessage());
-            System.exit(1);
-        } catch (IOException | InterruptedException e) {
-            log.error("Failed to read {}", path, e);
-            System.exit(1);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            log.error("Failed to apply {}", file.path(), e);
         }
-    }
-
-    /** Follows the file until the thread is interrupted, or until a failure that ends the process. */
-    void run() throws ServiceStartException, IOException, InterruptedException {
-        file.await();
-        String applied = "";
-        long retrySeconds = 0; // none: all services run
-        long retryNanos = 0;
-        while (true) {
-            // That the file was removed is no request to stop everything.
-            String text = file.read().orElse(applied);
-            boolean changed = !text.equals(applied);
-            if (changed || retrySeconds > 0 && System.nanoTime() - retryNanos >= 0) {
-                retrySeconds = apply(Arguments.parse(text))
-                        ? 0
-                        : Math.clamp(changed ? 0 : 2 * retrySeconds, FIRST_RETRY_SECONDS, LONGEST_RETRY_SECONDS);
-                retryNanos = System.nanoTime() + Duration.ofSeconds(retrySeconds).toNanos();
-                applied = text;
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
-    }
-
-    /** Returns whether all services run. */
-    private boolean apply(Arguments arguments) throws ServiceStartException, IOException, InterruptedException {
-        try {
-            services.apply(arguments);
-        } catch (ServiceStartException e) {
-            file.report(arguments.generation(), Optional.of(String.valueOf(e.getMessage())));
-            if (exitOnFailure || services.isEmpty()) {
-                throw e;
-            }
-            log.debug("failed", e);
-            log.error("{}; retrying while the other services keep running", e.getMessage());
-            return false;
-        }
-        file.report(arguments.generation(), Optional.empty());
-        log.info("Running generation {}: {}", arguments.generation(), String.join(", ", arguments.sections().keySet()));
-        return true;
+        System.exit(1);
     }
 }

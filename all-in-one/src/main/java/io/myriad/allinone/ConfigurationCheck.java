@@ -2,11 +2,12 @@ package io.myriad.allinone;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
-import io.myriad.management.ServiceApplication;
+import org.springframework.core.env.StandardEnvironment;
+
+import io.myriad.starter.EmbeddedService;
+import io.myriad.starter.StartupFailures;
 
 /**
  * Validates the flags of services and the files that they name, by preparing each service without starting it. Standard
@@ -26,17 +27,16 @@ public final class ConfigurationCheck {
 
     /** The first problem, in one line that begins with the service's name. */
     static Optional<String> problem(Arguments arguments) {
-        for (ServiceDefinition service : Services.ALL) {
+        for (Services.Entry service : Services.ALL) {
             Arguments.Section section = arguments.sections().get(service.name());
             if (section == null) {
                 continue;
             }
-            List<String> flags = new ArrayList<>(section.flags());
-            flags.add("--management-port=0"); // the running service has its port
             try {
-                service.factory().create(flags).close();
+                EmbeddedService.prepare(service.flags().get(), service.configuration(), section.flags(),
+                        new StandardEnvironment()).close();
             } catch (RuntimeException e) {
-                return Optional.of(service.name() + ": " + ServiceApplication.reason(e).replaceAll("\\s*\\R\\s*", " "));
+                return Optional.of(service.name() + ": " + StartupFailures.describe(e));
             }
         }
         return Optional.empty();

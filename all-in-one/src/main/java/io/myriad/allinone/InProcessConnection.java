@@ -14,6 +14,7 @@ import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpReceiver;
 import io.myriad.control.http.HttpRequest;
 import io.myriad.control.http.ServerConnection;
+import io.myriad.starter.logging.ServiceName;
 
 /**
  * A connection whose requests are direct calls of an API server in this JVM. If the server is not running, they fail like

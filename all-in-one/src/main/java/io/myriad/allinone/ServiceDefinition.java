@@ -30,6 +30,9 @@ record ServiceDefinition(String name, List<String> dependencies, Factory factory
          */
         void start(Runnable onClosed);
 
+        /** Waits until the management port is open; throws if it cannot be opened. */
+        default void awaitManagement() {}
+
         @Override
         void close();
     }

@@ -8,12 +8,14 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.management.ServiceApplication;
+import io.myriad.starter.StartupFailures;
+import io.myriad.starter.logging.ServiceName;
 
 /**
  * Starts and stops the services of this process in the order of their dependencies. A service is prepared while its
@@ -31,7 +33,7 @@ final class ServiceGroup {
     private final Set<Thread> starters = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    private record Running(Arguments.Section section, AutoCloseable handle) {}
+    private record Running(Arguments.Section section, ServiceDefinition.Instance handle) {}
 
     /**
      * Nothing runs yet.
@@ -74,6 +76,9 @@ final class ServiceGroup {
             }
         }
         await(starts);
+        for (String name : starts.keySet()) {
+            awaitManagement(name);
+        }
     }
 
     /** Whether no service runs. */
@@ -144,17 +149,30 @@ final class ServiceGroup {
                 start.getValue().get();
             } catch (CancellationException dependencyFailed) {
                 // The failure of what it depends on is the one to tell.
-            } catch (java.util.concurrent.ExecutionException e) {
+            } catch (ExecutionException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (first == null) {
                     first = new ServiceStartException(
-                            start.getKey() + " failed to start: " + ServiceApplication.reason(cause),
+                            start.getKey() + " failed to start: " + StartupFailures.describe(cause),
                             cause);
                 }
             }
         }
         if (first != null) {
             throw first;
+        }
+    }
+
+    /** No dependent service waits for a management port, since the Actuator may start later than the services. */
+    private void awaitManagement(String name) throws ServiceStartException {
+        Running service = running.get(name);
+        try {
+            if (service != null) {
+                service.handle().awaitManagement();
+            }
+        } catch (RuntimeException e) {
+            stop(name);
+            throw new ServiceStartException(name + " failed to start: " + StartupFailures.describe(e), e);
         }
     }
 

@@ -1,43 +1,35 @@
 package io.myriad.allinone;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
-import io.myriad.apiserver.ApiserverApplication;
-import io.myriad.controller.ControllerApplication;
-import io.myriad.hollow.HollowNodeApplication;
-import io.myriad.management.PreparedService;
-import io.myriad.scheduler.SchedulerApplication;
-import io.myriad.store.StoreApplication;
+import io.myriad.apiserver.ApiserverConfiguration;
+import io.myriad.apiserver.ApiserverFlags;
+import io.myriad.controller.ControllerConfiguration;
+import io.myriad.controller.ControllerFlags;
+import io.myriad.hollow.HollowNodeConfiguration;
+import io.myriad.hollow.HollowNodeFlags;
+import io.myriad.scheduler.SchedulerConfiguration;
+import io.myriad.scheduler.SchedulerFlags;
+import io.myriad.starter.flags.ServiceFlags;
+import io.myriad.store.StoreConfiguration;
+import io.myriad.store.StoreFlags;
 
 /** The services that this process can run. */
 final class Services {
+    /**
+     * A service and its Spring configuration.
+     *
+     * @param dependencies the names of the services that must start first
+     */
+    record Entry(String name, List<String> dependencies, Supplier<ServiceFlags> flags, Class<?> configuration) {}
+
     /** Each comes after its dependencies. */
-    static final List<ServiceDefinition> ALL = List.of(
-            service("store", List.of(), StoreApplication::prepare),
-            service("apiserver", List.of("store"), ApiserverApplication::prepare),
-            service("controller", List.of("apiserver"), ControllerApplication::prepare),
-            service("scheduler", List.of("apiserver"), SchedulerApplication::prepare),
-            service("hollow-nodes", List.of("apiserver"), HollowNodeApplication::prepare));
+    static final List<Entry> ALL = List.of(new Entry("store", List.of(), StoreFlags::new, StoreConfiguration.class),
+            new Entry("apiserver", List.of("store"), ApiserverFlags::new, ApiserverConfiguration.class),
+            new Entry("controller", List.of("apiserver"), ControllerFlags::new, ControllerConfiguration.class),
+            new Entry("scheduler", List.of("apiserver"), SchedulerFlags::new, SchedulerConfiguration.class),
+            new Entry("hollow-nodes", List.of("apiserver"), HollowNodeFlags::new, HollowNodeConfiguration.class));
 
     private Services() {}
-
-    private static ServiceDefinition service(String name, List<String> dependencies,
-            Function<String[], PreparedService> prepare) {
-        return new ServiceDefinition(name, dependencies, flags -> {
-            PreparedService prepared = prepare.apply(flags.toArray(String[]::new));
-            return new ServiceDefinition.Instance() {
-                @Override
-                public void start(Runnable onClosed) {
-                    prepared.start();
-                    prepared.onClosed(onClosed);
-                }
-
-                @Override
-                public void close() {
-                    prepared.close();
-                }
-            };
-        });
-    }
 }

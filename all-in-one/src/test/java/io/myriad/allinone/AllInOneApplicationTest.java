@@ -2,77 +2,117 @@ package io.myriad.allinone;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.files.TextFile;
+import io.myriad.testing.ActuatorClient;
 import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-@Timeout(60)
+/** The real process, with one Actuator on the management ports of its services. */
 final class AllInOneApplicationTest {
-    private final Set<String> running = ConcurrentHashMap.newKeySet();
-    private final Set<String> broken = ConcurrentHashMap.newKeySet();
+    private static final ActuatorClient PROCESS = new ActuatorClient(FreePorts.one());
+    private static final ActuatorClient STORE = new ActuatorClient(FreePorts.one());
+    private static final ActuatorClient SCHEDULER = new ActuatorClient(FreePorts.one());
+    private static final int NO_API_SERVER = FreePorts.one();
 
     @TempDir
-    private Path directory;
+    private static Path directory;
+    private static Process process;
+    private static int generation;
 
-    @Test
-    void aServiceThatFailsToStartLeavesTheOthersRunningAndIsRetried() throws Exception {
-        broken.add("nodes");
-        AllInOneApplication application = application(false);
-        Thread thread = Thread.ofPlatform().start(() -> assertThatThrownBy(application::run));
-
-        Await.until("the generation is applied", () -> Files.exists(directory.resolve("arguments.applied")));
-        assertThat(directory.resolve("arguments.failed")).hasContent("nodes failed to start: broken");
-        assertThat(running).containsExactlyInAnyOrder("store", "scheduler");
-
-        broken.clear();
-        Await.until("the failure is withdrawn", () -> !Files.exists(directory.resolve("arguments.failed")));
-        assertThat(running).containsExactlyInAnyOrder("store", "scheduler", "nodes");
-        thread.interrupt();
-        thread.join();
+    @BeforeAll
+    static void start() throws Exception {
+        Files.writeString(directory.resolve("kubeconfig"), """
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d"}}]
+                contexts: [{name: x, context: {cluster: c}}]
+                current-context: x
+                """.formatted(NO_API_SERVER));
+        Files.writeString(directory.resolve("application.yaml"), "myriad.scheduler.secure-port: 0");
+        ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+                AllInOneApplication.class.getName(), "--arguments=arguments").directory(directory.toFile())
+                .redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile());
+        builder.environment().putAll(
+                Map.of("MANAGEMENT_SERVER_PORT", Integer.toString(PROCESS.port()), "MYRIAD_STORE_NAME",
+                        "from-variable"));
+        process = builder.start();
+        apply(SCHEDULER.port(), "");
     }
 
-    @Test
-    void endsIfNothingRuns() throws Exception {
-        broken.add("store");
-        assertThatThrownBy(application(false)::run).hasMessage("store failed to start: broken");
+    @AfterAll
+    static void stop() throws InterruptedException {
+        process.destroyForcibly().waitFor();
     }
 
-    @Test
-    void endsAtTheFirstFailureIfToldSo() throws Exception {
-        broken.add("nodes");
-        assertThatThrownBy(application(true)::run).hasMessage("nodes failed to start: broken");
-    }
-
-    private AllInOneApplication application(boolean exitOnFailure) throws Exception {
-        Path file = Files.writeString(directory.resolve("arguments"), "generation 1\n[store]\n[nodes]\n[scheduler]\n");
-        return new AllInOneApplication(new ArgumentsFile(file), new ServiceGroup(
-                List.of(service("store"), service("nodes", "store"), service("scheduler", "store")), name -> {}),
-                exitOnFailure);
-    }
-
-    private ServiceDefinition service(String name, String... dependencies) {
-        return new ServiceDefinition(name, List.of(dependencies), flags -> new ServiceDefinition.Instance() {
-            @Override
-            public void start(Runnable onClosed) {
-                if (broken.contains(name)) {
-                    throw new IllegalArgumentException("broken");
-                }
-                running.add(name);
-            }
-
-            @Override
-            public void close() {
-                running.remove(name);
-            }
+    private static void apply(int schedulerPort, String schedulerFlag) throws Exception {
+        generation++;
+        TextFile.replace(directory.resolve("arguments"), """
+                generation %d
+                [store]
+                --data-dir=data
+                --listen-client-urls=http://127.0.0.1:0
+                --management-port=%d
+                [scheduler]
+                --kubeconfig=kubeconfig
+                --management-port=%d
+                %s
+                """.formatted(generation, STORE.port(), schedulerPort, schedulerFlag));
+        Path applied = directory.resolve("arguments.applied");
+        Await.until("the generation is applied", () -> {
+            assertThat(process.isAlive()).as("the process runs").isTrue();
+            return Files.exists(applied) && Files.readString(applied).strip().equals(Integer.toString(generation));
         });
+    }
+
+    @Test
+    void readinessInfoAndMetricsOfAPortAreThoseOfItsService() {
+        assertThat(STORE.body("health/readiness")).contains("\"store\"").doesNotContain("\"scheduler\"");
+        assertThat(SCHEDULER.status("health/readiness")).isEqualTo(503);
+        assertThat(STORE.body("info")).contains("\"service\":\"store\"", "\"leader\":\"from-variable\"", "\"version\"");
+        assertThat(SCHEDULER.body("info")).contains("\"service\":\"scheduler\"", "\"role\":\"standby\"");
+        assertThat(STORE.body("prometheus")).contains("etcd_server_is_leader", "jvm_memory_used_bytes")
+                .doesNotContain("scheduler_pending_pods");
+        assertThat(SCHEDULER.body("prometheus")).contains("scheduler_pending_pods", "jvm_memory_used_bytes");
+    }
+
+    @Test
+    void theOtherEndpointsDescribeTheProcess() {
+        assertThat(PROCESS.status("health/liveness")).isEqualTo(200);
+        assertThat(PROCESS.get("health/readiness").body()).contains("\"store\"", "\"scheduler\"");
+        assertThat(PROCESS.body("metrics")).contains("etcd_server_is_leader", "scheduler_pending_pods",
+                "jvm.memory.used");
+        assertThat(PROCESS.body("configprops/myriad.store")).contains("\"name\":\"from-variable\"");
+        assertThat(PROCESS.body("env/myriad.scheduler.secure-port")).contains("\"value\":0");
+        assertThat(SCHEDULER.body("raft")).contains("\"role\":\"leader\"");
+        assertThat(STORE.body("schedulingqueue")).contains("\"active\":0");
+        assertThat(PROCESS.status("watchcaches")).as("no API server runs").isEqualTo(404);
+        assertThat(PROCESS.status("heapdump")).isEqualTo(404);
+    }
+
+    @Test
+    void theVerbosityOfAServiceLastsAsLongAsItsFlag() throws Exception {
+        apply(SCHEDULER.port(), "--v=4");
+        assertThat(SCHEDULER.body("loggers/io.myriad.scheduler")).contains("\"effectiveLevel\":\"DEBUG\"");
+        assertThat(SCHEDULER.body("loggers/io.myriad.store")).contains("\"effectiveLevel\":\"INFO\"");
+        apply(SCHEDULER.port(), "");
+        assertThat(SCHEDULER.body("loggers/io.myriad.scheduler")).contains("\"effectiveLevel\":\"INFO\"");
+    }
+
+    @Test
+    void aManagementPortInUseFailsOnlyItsService() throws Exception {
+        apply(STORE.port(), "");
+        assertThat(directory.resolve("arguments.failed"))
+                .hasContent("scheduler failed to start: --management-port: port " + STORE.port() + " is in use");
+        assertThat(STORE.status("health/readiness")).isEqualTo(200);
+        apply(SCHEDULER.port(), "");
+        assertThat(SCHEDULER.status("health/liveness")).isEqualTo(200);
     }
 }

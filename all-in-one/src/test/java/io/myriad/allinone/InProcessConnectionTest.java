@@ -24,6 +24,7 @@ import io.myriad.control.client.Credentials;
 import io.myriad.control.http.HttpReceiver;
 import io.myriad.control.http.HttpRequest;
 import io.myriad.control.http.ServerConnection;
+import io.myriad.starter.logging.ServiceName;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

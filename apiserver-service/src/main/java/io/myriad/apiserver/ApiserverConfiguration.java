@@ -1,44 +1,62 @@
 package io.myriad.apiserver;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.random.RandomGenerator;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
-import io.myriad.metrics.MetricsText;
+import io.myriad.apiserver.admission.AdmissionChain;
+import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.http.ApiServer;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
 
-/** Spring configuration of the API server. */
-final class ApiserverConfiguration {
-    private ApiserverConfiguration() {}
+/** Wires the API server. Each imported configuration depends only on those before it. */
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, ApiserverOptionsConfiguration.class, StorageConfiguration.class,
+        SecurityConfiguration.class, RegistryConfiguration.class, ServingConfiguration.class, PostStartHooks.class,
+        ServerAdvertisement.class, StoreCompaction.class})
+public final class ApiserverConfiguration {
+    @Bean
+    InstantSource clock() {
+        return InstantSource.system();
+    }
 
-    static void register(GenericApplicationContext context, ApiserverOptions options) {
-        context.registerBean(ApiserverRuntime.class,
-                () -> runtime(options, context.getBean(PrometheusMeterRegistry.class)));
-        context.registerBean("apiserver", HealthIndicator.class, () -> {
-            ApiserverRuntime runtime = context.getBean(ApiserverRuntime.class);
-            return () -> health(runtime);
+    @Bean
+    RandomGenerator random() {
+        return new SecureRandom();
+    }
+
+    @Bean
+    ServerHealth serverHealth() {
+        return new ServerHealth();
+    }
+
+    @Bean(destroyMethod = "")
+    ApiserverService apiserverService(Storages storages, AdmissionChain admission, ApiServer server,
+            PostStartHooks hooks, ServerAdvertisement advertisement, StoreCompaction compaction,
+            ServerHealth health) {
+        return new ApiserverService(storages, compaction, admission, server, hooks, advertisement, health);
+    }
+
+    /** As upstream's, the server is not ready without the store. */
+    @Bean
+    Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe) {
+        return new Readiness(() -> {
+            boolean started = health.isReady();
+            boolean store = started && probe.answers();
+            return (store ? Health.up() : Health.outOfService()).withDetail("started", started)
+                    .withDetail("store", store ? "reachable" : "connection not established yet").build();
         });
     }
 
-    /** Ready means that requests can be answered: as upstream, not without the store. */
-    private static Health health(ApiserverRuntime runtime) {
-        boolean started = runtime.started();
-        boolean store = started && runtime.storeReachable();
-        return (store ? Health.up() : Health.outOfService()).withDetail("started", started)
-                .withDetail("store", store ? "reachable" : "connection not established yet").build();
-    }
-
-    private static ApiserverRuntime runtime(ApiserverOptions options, PrometheusMeterRegistry metrics) {
-        try {
-            return new ApiserverRuntime(options, metrics, new MetricsText(metrics::scrape));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+    @Bean
+    InfoContributor roleInfoContributor() {
+        return info -> info.withDetail("role", "active");
     }
 }

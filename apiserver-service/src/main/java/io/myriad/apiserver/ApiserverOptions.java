@@ -10,14 +10,13 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.audit.AuditOptions;
 import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
-import io.myriad.management.ServiceOptions;
 
 /**
- * What the API server's flags say, checked and with defaults filled in. {@link ApiserverFlags} reads it from a command
- * line; names and meanings are kube-apiserver's.
+ * The validated settings of the API server, which {@link ApiserverOptionsConfiguration} derives from its properties.
  *
  * @param store how to reach the store
  * @param serving the listening socket and its limits
@@ -30,12 +29,11 @@ import io.myriad.management.ServiceOptions;
  * @param audit which requests are recorded, and where
  * @param kubelets how kubelets are reached
  * @param aggregation how requests are passed on to extension API servers
- * @param service what every service is told
  * @param flags all flags with their values, to be shown
  */
 public record ApiserverOptions(Store store, Serving serving, Authentication authentication,
         List<AuthorizationMode> authorization, Admission admission, Services services, Api api, int verbosity,
-        AuditOptions audit, KubeletClientConfig kubelets, Aggregation aggregation, ServiceOptions service,
+        AuditOptions audit, KubeletClientConfig kubelets, Aggregation aggregation,
         Supplier<Map<String, String>> flags) {
 
     /**
@@ -46,13 +44,13 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param keyFile the key of {@code certFile}, or null
      * @param prefix of all keys
      * @param compactionInterval how often history is compacted, zero for never
-     * @param patience how long a starting server waits for it
+     * @param initializationTimeout how long a starting server waits for it
      * @param encryption says which values are encrypted, or null
      * @param reloadsEncryption whether that file is read again when it has changed
      */
     public record Store(List<URI> servers, Map<String, List<URI>> overrides, @Nullable Path caFile,
             @Nullable Path certFile, @Nullable Path keyFile, String prefix, Duration compactionInterval,
-            Duration patience, @Nullable Path encryption, boolean reloadsEncryption) {}
+            Duration initializationTimeout, @Nullable Path encryption, boolean reloadsEncryption) {}
 
     /**
      * @param bindAddress what to listen on
@@ -77,7 +75,11 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
             Path certDirectory, int maxRequestsInFlight,
             int maxMutatingRequestsInFlight, boolean priorityAndFairness, Duration requestTimeout,
             Duration minRequestTimeout, double goAwayChance,
-            int maxStreams, Duration shutdownDelay) {}
+            int maxStreams, Duration shutdownDelay) {
+        String advertisedHostPort() {
+            return advertiseAddress.getHostAddress() + ":" + advertisePort;
+        }
+    }
 
     /**
      * @param certFile a certificate chain
@@ -160,7 +162,11 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param firstNodePort the lowest node port
      * @param lastNodePort the highest node port
      */
-    public record Services(String clusterIpRange, int firstNodePort, int lastNodePort) {}
+    public record Services(String clusterIpRange, int firstNodePort, int lastNodePort) {
+        List<AddressRange> ranges() {
+            return AddressRange.parseAll(clusterIpRange());
+        }
+    }
 
     /** How the {@code kubernetes} Service learns of this server. */
     public enum EndpointReconciler {

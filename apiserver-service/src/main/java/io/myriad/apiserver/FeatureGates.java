@@ -28,7 +28,7 @@ final class FeatureGates {
 
     static void check(List<String> pairs) {
         Properties defaults = new Properties();
-        ApiserverFlags.switches("--feature-gates", pairs).forEach((key, on) -> {
+        ApiserverOptionsConfiguration.switches("--feature-gates", pairs).forEach((key, on) -> {
             String gate = key.startsWith(COMPONENT) ? key.substring(COMPONENT.length()) : key;
             if (defaults.isEmpty()) {
                 read(defaults);

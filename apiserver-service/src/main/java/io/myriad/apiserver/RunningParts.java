@@ -3,7 +3,6 @@ package io.myriad.apiserver;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,10 +16,6 @@ final class RunningParts implements AutoCloseable {
     <T extends AutoCloseable> T add(T part) {
         parts.addFirst(part);
         return part;
-    }
-
-    <T extends AutoCloseable> @Nullable T addIfThere(@Nullable T part) {
-        return part == null ? null : add(part);
     }
 
     @Override

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.http.transport.ServerTls;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CredentialChain;
@@ -62,7 +61,7 @@ final class ServerCertificates implements AutoCloseable {
             List<String> hosts = List.of("localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc",
                     "127.0.0.1", options.serving().bindAddress().getHostAddress(),
                     options.serving().advertiseAddress().getHostAddress(),
-                    AddressRange.parseAll(options.services().clusterIpRange()).getFirst().address(1));
+                    options.services().ranges().getFirst().address(1));
             CertificateAuthority.create("apiserver-ca", clock).issueServer("kube-apiserver",
                     hosts.stream().distinct().toList()).write(certificate, key);
         }

@@ -28,23 +28,23 @@ class ApiserverFlagsTest {
             "--runtime-config=api/all=perhaps|--runtime-config", "--bind-address=nowhere|--bind-address",
             "--feature-gates=NoSuchGate=true|NoSuchGate"})
     void whatIsWrongIsNamedInOneLine(String flag, String named) {
-        assertThatThrownBy(() -> ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", flag))
+        assertThatThrownBy(() -> TestOptions.parse("--etcd-servers=http://127.0.0.1:1", flag))
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(named)
                 .extracting(e -> e.getMessage().lines().count()).isEqualTo(1L);
     }
 
     @Test
     void flagsMeanWhatTheyAlwaysMeant() throws IOException {
-        PinnedFlags.verify(ApiserverFlagsTest.class, flags -> ApiserverFlags
+        PinnedFlags.verify(ApiserverFlagsTest.class, flags -> TestOptions
                 .parse(Stream.concat(Stream.of("--etcd-servers=http://127.0.0.1:1", "--advertise-address=192.0.2.1"),
                         Stream.of(flags)).toArray(String[]::new)));
     }
 
     @Test
     void theStoreHasToBeNamed() {
-        assertThatThrownBy(() -> ApiserverFlags.parse()).isInstanceOf(IllegalArgumentException.class)
+        assertThatThrownBy(() -> TestOptions.parse()).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("--etcd-servers");
-        assertThat(ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1")).isNotNull();
+        assertThat(TestOptions.parse("--etcd-servers=http://127.0.0.1:1")).isNotNull();
     }
 
     /** As the real server v1.37.2 has it: where everything is allowed, even a request for anonymous users is overruled. */
@@ -56,12 +56,12 @@ class ApiserverFlagsTest {
     void anonymousRequestsNeedAnAuthorizerThatDecides(String mode, String anonymous, boolean allowed) {
         String[] flags = Stream.of("--etcd-servers=http://127.0.0.1:1", mode, anonymous).filter(Objects::nonNull)
                 .toArray(String[]::new);
-        assertThat(ApiserverFlags.parse(flags).authentication().anonymous()).isEqualTo(allowed);
+        assertThat(TestOptions.parse(flags).authentication().anonymous()).isEqualTo(allowed);
     }
 
     @Test
     void theLogAndTheWebhookOfTheAuditTrailHaveTheSameFlagsWithTheirOwnDefaults() {
-        AuditOptions audit = ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", "--audit-log-path=-",
+        AuditOptions audit = TestOptions.parse("--etcd-servers=http://127.0.0.1:1", "--audit-log-path=-",
                 "--audit-log-mode=batch", "--audit-log-batch-max-size=7", "--audit-webhook-config-file=w",
                 "--audit-webhook-mode=blocking-strict", "--audit-webhook-truncate-enabled").audit();
         assertThat(audit.log()).isNotNull();
@@ -73,13 +73,13 @@ class ApiserverFlagsTest {
         assertThat(audit.webhook().batch())
                 .isEqualTo(new AuditOptions.Batch(10_000, 400, Duration.ofSeconds(30), 10, 15));
         assertThat(audit.webhook().limits().event()).isEqualTo(102_400);
-        assertThatThrownBy(() -> ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", "--audit-log-mode=never"))
+        assertThatThrownBy(() -> TestOptions.parse("--etcd-servers=http://127.0.0.1:1", "--audit-log-mode=never"))
                 .hasMessageContaining("--audit-log-mode").hasMessageContaining("blocking-strict is expected");
     }
 
     @Test
     void someClientsSeeAnotherCertificate() {
-        assertThat(ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", "--tls-sni-cert-key=a.crt,a.key",
+        assertThat(TestOptions.parse("--etcd-servers=http://127.0.0.1:1", "--tls-sni-cert-key=a.crt,a.key",
                 "--tls-sni-cert-key", "b.crt, b.key: *.example.com, 10.0.0.1").serving().namedCertificates())
                 .containsExactly(
                         new ApiserverOptions.NamedCertificate(Path.of("a.crt"), Path.of("a.key"), List.of()),
@@ -87,20 +87,20 @@ class ApiserverFlagsTest {
                                 List.of("*.example.com", "10.0.0.1")));
         for (String wrong : List.of("a.crt", "a.crt,a.key:", "a.crt,a.key,b", "a.crt,a.key:x,,y")) {
             assertThatThrownBy(
-                    () -> ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", "--tls-sni-cert-key=" + wrong))
+                    () -> TestOptions.parse("--etcd-servers=http://127.0.0.1:1", "--tls-sni-cert-key=" + wrong))
                     .hasMessageContaining("--tls-sni-cert-key").hasMessageContaining(wrong);
         }
     }
 
     @Test
     void kubeletsAreReachedAsTheFlagsSay() {
-        KubeletClientConfig kubelets = ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1",
+        KubeletClientConfig kubelets = TestOptions.parse("--etcd-servers=http://127.0.0.1:1",
                 "--kubelet-preferred-address-types=InternalIP,Hostname", "--kubelet-timeout=2s",
                 "--kubelet-client-certificate=c", "--kubelet-client-key=k").kubelets();
         assertThat(kubelets).isEqualTo(new KubeletClientConfig(null, Path.of("c"), Path.of("k"), Duration.ofSeconds(2),
                 List.of("InternalIP", "Hostname")));
         assertThatThrownBy(
-                () -> ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", "--kubelet-client-certificate=c"))
+                () -> TestOptions.parse("--etcd-servers=http://127.0.0.1:1", "--kubelet-client-certificate=c"))
                 .hasMessageContaining("--kubelet-client-key");
     }
 }

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.flags.Flag;
-import io.myriad.flags.Flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,17 +59,12 @@ class FlagTableTest {
     }
 
     @Test
-    void whatItCallsUsedIsRead() {
-        Flags flags = ApiserverFlags.TABLE.parse(STORE);
-        ApiserverFlags.read(flags);
-        assertThat(flags.unread()).isEmpty();
-    }
-
-    @Test
     void everyOptionHasAReader() {
         Set<String> read = new TreeSet<>();
         for (JavaClass reader : new ClassFileImporter().importClasses(ApiserverApplication.class,
-                ApiserverConfiguration.class, ApiserverRuntime.class, ClientTrust.class, RequestAuthentication.class,
+                StorageConfiguration.class, SecurityConfiguration.class, RegistryConfiguration.class,
+                ServingConfiguration.class, PostStartHooks.class, ServerAdvertisement.class, StoreCompaction.class,
+                ApiserverOptions.Services.class, ClientTrust.class, RequestAuthentication.class,
                 ServerCertificates.class, Stores.class)) {
             reader.getMethodCallsFromSelf().forEach(call -> read.add(call.getTarget().getFullName()));
         }
@@ -92,7 +86,7 @@ class FlagTableTest {
             "--emulated-version=kube=1.36", "--tls-curve-preferences=[]", "--audit-log-maxage=30",
             "--enable-admission-plugins=NodeRestriction,AlwaysPullImages"})
     void takesWhatInstallersAndSuitesGive(String flag) {
-        assertThat(ApiserverFlags.parse(STORE, flag)).isNotNull();
+        assertThat(TestOptions.parse(STORE, flag)).isNotNull();
     }
 
     @ParameterizedTest
@@ -101,7 +95,7 @@ class FlagTableTest {
             "--enable-garbage-collector=maybe|true or false",
             "--emulated-version=1.30|v1.37", "--feature-gates=AllAlpha=true|AllAlpha"})
     void refusesWhatWouldHaveToChangeSomething(String flag, String reason) {
-        assertThatThrownBy(() -> ApiserverFlags.parse(STORE, flag)).isInstanceOf(IllegalArgumentException.class)
+        assertThatThrownBy(() -> TestOptions.parse(STORE, flag)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(flag.substring(0, flag.indexOf('='))).hasMessageContaining(reason);
     }
 

@@ -43,6 +43,6 @@ class HostAddressTest {
     }
 
     private static InetAddress advertised(String flag) {
-        return ApiserverFlags.parse("--etcd-servers=http://127.0.0.1:1", flag).serving().advertiseAddress();
+        return TestOptions.parse("--etcd-servers=http://127.0.0.1:1", flag).serving().advertiseAddress();
     }
 }

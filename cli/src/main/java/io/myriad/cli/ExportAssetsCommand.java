@@ -22,6 +22,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** {@code export assets DIR}: programs with upstream's names and flags, for tools that start a control plane themselves. */
 final class ExportAssetsCommand implements Action {
+    /** The working directory is that of a user's test, whose {@code application.yaml} is not meant for these programs. */
+    private static final String NO_LOCAL_CONFIGURATION = "-Dspring.config.location=optional:classpath:/";
+
     private static final Map<String, ServiceKind> PROGRAMS = Map.of("etcd", ServiceKind.STORE, "kube-apiserver",
             ServiceKind.APISERVER);
 
@@ -64,7 +67,7 @@ final class ExportAssetsCommand implements Action {
         try (InputStream script = ExportAssetsCommand.class.getResourceAsStream("envtest.sh")) {
             tests = new String(Objects.requireNonNull(script, "envtest.sh").readAllBytes(), UTF_8);
         }
-        String command = shellWords(java.start(List.of())) + " ${MYRIAD_JVM_FLAGS-"
+        String command = shellWords(java.start(List.of(NO_LOCAL_CONFIGURATION))) + " ${MYRIAD_JVM_FLAGS-"
                 + String.join(" ", JavaCommand.smallProcessFlags()) + "}";
         return """
                 #!/bin/sh
@@ -80,7 +83,7 @@ final class ExportAssetsCommand implements Action {
                   exec cat %4$s
                 fi
                 run() {
-                  exec %5$s "$@"
+                  exec %5$s "$@" --spring.main.web-application-type=none
                 }
                 myriad() {
                   %9$s "$@"

@@ -24,7 +24,7 @@ final class DockerfilesTest {
             for (Path file : files) {
                 for (String line : Files.readAllLines(file)) {
                     String[] words = line.split(" ");
-                    if (words[0].equals("COPY")) {
+                    if (words[0].equals("COPY") && !words[1].startsWith("--from=")) {
                         Arrays.stream(words, 1, words.length - 1).map(path -> path.replaceAll("/$", ""))
                                 .forEach(copied::add);
                     }

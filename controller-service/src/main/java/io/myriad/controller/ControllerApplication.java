@@ -1,38 +1,25 @@
 package io.myriad.controller;
 
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
 
-import io.myriad.management.PreparedService;
-import io.myriad.management.ServiceApplication;
+import io.myriad.starter.EmbeddedService;
+import io.myriad.starter.MyriadService;
+import io.myriad.starter.ServiceApplication;
 
-/** The controllers as a process of their own, or as a context among others. */
-public final class ControllerApplication {
-
-    private ControllerApplication() {}
-
-    /** Runs until the process is asked to end. */
+/** The controller manager, which takes kube-controller-manager's place. */
+@SpringBootApplication(proxyBeanMethods = false)
+// The subpackages have no beans, and scanning them would delay every start.
+@ComponentScan(resourcePattern = "*.class")
+@MyriadService(flags = ControllerFlags.class)
+public class ControllerApplication {
     public static void main(String... arguments) {
-        ServiceApplication.main(ControllerOptions.FLAGS, ControllerApplication::prepare, arguments);
+        ServiceApplication.run(ControllerApplication.class, arguments);
     }
 
-    /** Starts the controllers and returns when they run; throws with a message for the user if they cannot. */
+    /** Starts the service in the caller's process, without an Actuator. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... arguments) {
-        return prepare(arguments).start();
-    }
-
-    /** Makes everything that {@link #start(String...) a start} needs; throws as that does. */
-    public static PreparedService prepare(String... arguments) {
-        ControllerOptions options = ControllerOptions.parse(arguments);
-        try {
-            return ServiceApplication.prepare("controller", options.service(),
-                    context -> ControllerConfiguration.register(context, options));
-        } catch (RuntimeException e) {
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                if (cause instanceof ControllerStartException reason) {
-                    throw reason;
-                }
-            }
-            throw e;
-        }
+        return EmbeddedService.prepare(new ControllerFlags(), ControllerConfiguration.class, arguments).start();
     }
 }

@@ -1,33 +1,79 @@
 package io.myriad.controller;
 
 import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.support.GenericApplicationContext;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
+import io.myriad.control.component.ReplicatedComponent;
+import io.myriad.control.election.Leadership;
+import io.myriad.controller.loop.Controller;
+import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.model.ClusterInformers;
 import io.myriad.files.FileErrors;
-import io.myriad.management.Readiness;
+import io.myriad.leader.LeadershipConfiguration;
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
 
-/** Wires the controllers. */
-final class ControllerConfiguration {
-    private ControllerConfiguration() {}
+/** Wires the controller manager. */
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, LeadershipConfiguration.class, ControllerOptionsConfiguration.class})
+public final class ControllerConfiguration {
+    /** The part before the slash is the field manager that GitOps tools expect controllers to have. */
+    private static final String USER_AGENT = "kube-controller-manager/myriad";
 
-    static void register(GenericApplicationContext context, ControllerOptions options) {
-        context.registerBean(ControllerService.class,
-                () -> service(options, context.getBean(PrometheusMeterRegistry.class)));
-        // Whether this replica leads is a detail: a standby is ready too.
-        context.registerBean("controllers", HealthIndicator.class, () -> {
-            ControllerService service = context.getBean(ControllerService.class);
-            return () -> Readiness.of(service.problem())
-                    .withDetail("leading", service.leading()).withDetail("leader", service.leader()).build();
-        });
+    /** The API client, informers, election and secure port. {@link ControllerService} closes them. */
+    @Bean(destroyMethod = "")
+    ReplicatedComponent component(ControllerOptions options, MeterRegistry registry, MetricsText metricsText) {
+        return reportingInvalidFiles(() -> new ReplicatedComponent(new ReplicatedComponent.Settings(
+                options.election().name(), options.api(), USER_AGENT, options.election(), options.serving()), registry,
+                metricsText));
     }
 
-    private static ControllerService service(ControllerOptions options, PrometheusMeterRegistry registry) {
+    @Bean(destroyMethod = "")
+    ControllerService controllerService(ControllerOptions options, ReplicatedComponent component,
+            MeterRegistry registry) {
+        Queue<Runnable> afterStart = new ConcurrentLinkedQueue<>();
+        ControllerContext context = new ControllerContext("", component.client(),
+                new ClusterInformers(component.informers()), registry, InstantSource.system(), System::nanoTime,
+                () -> ThreadLocalRandom.current().nextLong(), afterStart::add);
+        List<Controller> controllers = reportingInvalidFiles(
+                () -> Controllers.create(options, component.authorities(), context));
+        return new ControllerService(component, controllers, afterStart);
+    }
+
+    @Bean
+    Leadership leadership(ReplicatedComponent component) {
+        return component.leadership();
+    }
+
+    /** A standby is ready too, so leadership is only a detail. */
+    @Bean
+    Readiness controllersHealthIndicator(ReplicatedComponent component, Leadership leadership) {
+        return new Readiness(() -> Readiness.of(component.problem()).withDetail("leading", leadership.isLeader())
+                .withDetail("leader", leadership.holder()).build());
+    }
+
+    @Bean
+    WorkQueuesEndpoint.Source workQueues(MeterRegistry registry) {
+        return new WorkQueuesEndpoint.Source(registry);
+    }
+
+    private interface FileReader<T> {
+        T read() throws IOException;
+    }
+
+    private static <T> T reportingInvalidFiles(FileReader<T> reader) {
         try {
-            return new ControllerService(options, registry, new MetricsText(registry::scrape));
+            return reader.read();
         } catch (IOException e) {
             throw new ControllerStartException(FileErrors.describe(e));
         } catch (IllegalArgumentException e) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.control.client.Discovery;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.properties.ConcurrencyProperties;
 
 /**
  * Describes a controller, like kube-controller-manager's ControllerDescriptor.
@@ -53,7 +54,7 @@ record ControllerDescriptor(String name, String alias, String role, Constructor 
             return new Inputs(options, context.named(name), discovery, authorities, accountKey);
         }
 
-        Concurrency workers() {
+        ConcurrencyProperties workers() {
             return options.concurrency();
         }
     }

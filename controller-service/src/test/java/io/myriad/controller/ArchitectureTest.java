@@ -17,8 +17,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 final class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(Controllers.class.getProtectionDomain().getCodeSource().getLocation());
-    private static final String[] APPLICATION = {"io.myriad.controller", "io.myriad.controller.config..",
-            "io.myriad.controller.actuator.."};
+    private static final String[] APPLICATION = {"io.myriad.controller", "io.myriad.controller.properties"};
     private static final String[] SHARED = {"io.myriad.controller.loop", "io.myriad.controller.pods",
             "io.myriad.controller.history"};
     private static final String MODEL = "io.myriad.controller.model";

@@ -94,7 +94,7 @@ public final class ControlPlane implements AutoCloseable {
                 directory.resolve("sa.key").toString(), "--cluster-signing-cert-file",
                 directory.resolve("ca.crt").toString(), "--cluster-signing-key-file",
                 directory.resolve("ca.key").toString()), java.util.Arrays.stream(flags)).toArray(String[]::new);
-        controllers = Controllers.create(ControllerOptions.parse(all), config.authorities(), context);
+        controllers = Controllers.create(TestOptions.parse(all), config.authorities(), context);
     }
 
     /** Starts the controllers; informers asked for before are started with theirs. */

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.testing.PinnedFlags;
 
@@ -22,14 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class ControllerOptionsTest {
     @Test
     void flagsMeanWhatTheyAlwaysMeant() throws IOException {
-        PinnedFlags.verify(ControllerOptionsTest.class, ControllerOptions::parse);
-    }
-
-    @Test
-    void everyFlagHasAReader() {
-        Flags flags = ControllerOptions.FLAGS.parse();
-        ControllerOptions.of(flags);
-        assertThat(flags.unread()).isEmpty();
+        PinnedFlags.verify(ControllerOptionsTest.class, TestOptions::parse);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -40,7 +32,7 @@ class ControllerOptionsTest {
             "--controllers=deploymnt, deploymnt", "--controllers=-nothing, -nothing", "--servers=localhost, --servers",
             "--servers=ftp://a, --servers", "--leader-elect=perhaps, --leader-elect", "positional, positional"})
     void whatIsWrongIsNamedInOneLine(String flag, String named) {
-        assertThatThrownBy(() -> ControllerOptions.parse(flag))
+        assertThatThrownBy(() -> TestOptions.parse(flag))
                 .isInstanceOf(InvalidFlagException.class).hasMessageContaining(named)
                 .extracting(e -> e.getMessage().lines().count()).isEqualTo(1L);
     }
@@ -51,7 +43,7 @@ class ControllerOptionsTest {
             "'*', token-cleaner-controller, false", "'*,tokencleaner', token-cleaner-controller, true",
             "deployment, deployment-controller, true", "deployment, replicaset-controller, false"})
     void controllersByNameAndByTheirOldNames(String wanted, String name, boolean enabled) {
-        List<String> list = ControllerOptions.parse("--controllers=" + wanted).controllers();
+        List<String> list = TestOptions.parse("--controllers=" + wanted).controllers();
         assertThat(Controllers.ALL).filteredOn(descriptor -> descriptor.name().equals(name)).singleElement()
                 .extracting(descriptor -> descriptor.enabled(list)).isEqualTo(enabled);
     }
@@ -62,7 +54,7 @@ class ControllerOptionsTest {
                 .filter(one -> one.isCalled("kube-apiserver-serving-clustertrustbundle-publisher-controller"))
                 .findFirst().orElseThrow();
         assertThat(publisher.constructor().create(
-                new ControllerDescriptor.Inputs(ControllerOptions.parse(), null, null, "", null))).isNull();
+                new ControllerDescriptor.Inputs(TestOptions.parse(), null, null, "", null))).isNull();
     }
 
     @Test

@@ -21,7 +21,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
-import io.myriad.management.ServiceApplication;
+import io.myriad.starter.jvm.DnsCacheTtl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +88,7 @@ class MovedServerTest {
         private Moving() {}
 
         public static void main(String... arguments) throws Exception {
-            Class.forName(ServiceApplication.class.getName());
+            DnsCacheTtl.shorten();
             HttpServer first = server(Names.address, 0);
             int port = first.getAddress().getPort();
             ClientOptions options = new ClientOptions(List.of(URI.create("http://api.test:" + port)), Credentials.NONE,

@@ -1,33 +1,25 @@
 package io.myriad.hollow;
 
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
 
-import io.myriad.management.PreparedService;
-import io.myriad.management.ServiceApplication;
+import io.myriad.starter.EmbeddedService;
+import io.myriad.starter.MyriadService;
+import io.myriad.starter.ServiceApplication;
 
-/** The simulated nodes as a process of its own, or as a context among others. */
-public final class HollowNodeApplication {
-    private HollowNodeApplication() {}
-
-    /** Runs until the process is asked to end. */
+/** The simulated nodes, which take the place of kubelets. */
+@SpringBootApplication(proxyBeanMethods = false)
+// The subpackages have no beans, and scanning them would delay every start.
+@ComponentScan(resourcePattern = "*.class")
+@MyriadService(flags = HollowNodeFlags.class)
+public class HollowNodeApplication {
     public static void main(String... arguments) {
-        ServiceApplication.main(HollowNodeOptions.FLAGS, HollowNodeApplication::prepare, arguments);
+        ServiceApplication.run(HollowNodeApplication.class, arguments);
     }
 
-    /**
-     * Starts the nodes and returns when they are on their way; they may still be waiting for the API server. Closing the context stops
-     * them.
-     *
-     * @throws io.myriad.flags.InvalidFlagException for wrong flags, with one line that names the flag
-     */
+    /** Starts the service in the caller's process, without an Actuator. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... arguments) {
-        return prepare(arguments).start();
-    }
-
-    /** Makes everything that {@link #start(String...) a start} needs; throws as that does. */
-    public static PreparedService prepare(String... arguments) {
-        HollowNodeOptions options = HollowNodeOptions.parse(arguments);
-        return ServiceApplication.prepare("hollow-nodes", options.service(),
-                context -> HollowNodeConfiguration.register(context, options));
+        return EmbeddedService.prepare(new HollowNodeFlags(), HollowNodeConfiguration.class, arguments).start();
     }
 }

@@ -1,37 +1,45 @@
 package io.myriad.hollow;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
 
-/** Wires the nodes. */
-final class HollowNodeConfiguration {
-    private HollowNodeConfiguration() {}
-
-    static void register(GenericApplicationContext context, HollowNodeOptions options) {
-        context.registerBean(HollowNodeService.class,
-                () -> service(options, context.getBean(PrometheusMeterRegistry.class)));
-        // Ready means that all nodes are registered and have a lease.
-        context.registerBean("nodes", HealthIndicator.class, () -> {
-            HollowNodeService service = context.getBean(HollowNodeService.class);
-            return () -> (service.isLive() && service.readyNodes() == service.nodes()
-                    ? Health.up()
-                    : Health.outOfService())
-                    .withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes()).build();
-        });
+/** Wires the simulated nodes. */
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, HollowNodeOptionsConfiguration.class})
+public final class HollowNodeConfiguration {
+    /** {@link HollowNodeService} closes them, after the loop that uses them. */
+    @Bean(destroyMethod = "")
+    NodeClients nodeClients(HollowNodeOptions options, MeterRegistry registry) throws IOException {
+        return new NodeClients(options, registry);
     }
 
-    private static HollowNodeService service(HollowNodeOptions options, PrometheusMeterRegistry registry) {
-        try {
-            return new HollowNodeService(options, registry, new MetricsText(registry::scrape));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Bean(destroyMethod = "")
+    HollowNodeService hollowNodeService(HollowNodeOptions options, NodeClients clients, MeterRegistry registry,
+            MetricsText metricsText) {
+        return new HollowNodeService(options, clients, registry, metricsText);
+    }
+
+    /** Ready means that all nodes are registered and have a Lease. */
+    @Bean
+    Readiness nodesHealthIndicator(HollowNodeService service) {
+        return new Readiness(() -> (service.isLive() && service.readyNodes() == service.nodes()
+                ? Health.up()
+                : Health.outOfService()).withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes())
+                .build());
+    }
+
+    @Bean
+    InfoContributor roleInfoContributor() {
+        return info -> info.withDetail("role", "active");
     }
 }

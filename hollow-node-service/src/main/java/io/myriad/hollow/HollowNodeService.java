@@ -25,7 +25,7 @@ import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
 import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StagePlayer;
-import io.myriad.management.Service;
+import io.myriad.starter.Service;
 
 /** Runs all hollow nodes with a single loop. */
 public final class HollowNodeService implements Service {
@@ -46,18 +46,13 @@ public final class HollowNodeService implements Service {
     private final @Nullable EventRecorder events;
     private @Nullable KubeletServer server;
 
-    /**
-     * Prepares everything; nothing runs before {@link #start}.
-     *
-     * @param registry where all is counted
-     * @param metricsText what it has counted, for {@code /metrics}
-     */
-    public HollowNodeService(HollowNodeOptions options, MeterRegistry registry, Supplier<String> metricsText)
-            throws IOException {
+    /** @param metricsText the content of {@code /metrics} */
+    HollowNodeService(HollowNodeOptions options, NodeClients clients, MeterRegistry registry,
+            Supplier<String> metricsText) {
         this.options = options;
         this.metricsText = metricsText;
         this.registry = registry;
-        this.clients = new NodeClients(options, registry);
+        this.clients = clients;
         this.writer = new ApiNodeWriter(clients, options.behavior(), programs, Clock.systemUTC(), registry);
         this.loop = new NodeLoop(options.profile(), options.nodes(), writer, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
@@ -105,6 +100,11 @@ public final class HollowNodeService implements Service {
         writer.answerTo(loop::submit);
         thread.start();
         players.forEach(player -> player.start(clients.informers()));
+    }
+
+    NodesEndpoint.Nodes describe() {
+        return new NodesEndpoint.Nodes(loop.nodes(), loop.readyNodes(), loop.pods(), loop.podCalls(),
+                loop.podsWaiting());
     }
 
     @Override

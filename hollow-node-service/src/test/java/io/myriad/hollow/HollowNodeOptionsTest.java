@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.hollow.core.NodeProfile;
 import io.myriad.testing.PinnedFlags;
@@ -25,19 +24,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class HollowNodeOptionsTest {
     @Test
     void flagsMeanWhatTheyAlwaysMeant() throws IOException {
-        PinnedFlags.verify(HollowNodeOptionsTest.class, HollowNodeOptions::parse);
-    }
-
-    @Test
-    void everyFlagHasAReader() {
-        Flags flags = HollowNodeOptions.FLAGS.parse();
-        HollowNodeOptions.of(flags);
-        assertThat(flags.unread()).isEmpty();
+        PinnedFlags.verify(HollowNodeOptionsTest.class, TestOptions::parse);
     }
 
     @Test
     void takesBothWaysToWriteAFlag() {
-        HollowNodeOptions options = HollowNodeOptions.parse("--kubeconfig", "/k", "--nodes=3", "--cpu=500m",
+        HollowNodeOptions options = TestOptions.parse("--kubeconfig", "/k", "--nodes=3", "--cpu=500m",
                 "--memory", "1Gi", "--pods=20", "--servers=https://a:1", "--pod-start-delay=2s",
                 "--node-name-prefix=x-");
         assertThat(options.api().kubeconfig()).isEqualTo(Path.of("/k"));
@@ -56,16 +48,16 @@ class HollowNodeOptionsTest {
         Path file = directory.resolve("behavior.yaml");
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             Files.writeString(file, "\uFEFF" + text.formatted("oom"), charset);
-            HollowNodeOptions.parse("--behavior", file.toString());
+            TestOptions.parse("--behavior", file.toString());
         }
         Files.writeString(file, "# d\u00e9j\u00e0 vu\n" + text.formatted("oom"), StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString()))
                 .hasMessage("--behavior: " + file + ":1: is not UTF-8 text: save the file as UTF-8");
         Files.writeString(file, "");
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString()))
                 .hasMessage("--behavior: " + file + ": the file is empty");
         Files.writeString(file, text.formatted("boom"));
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString()))
                 .isInstanceOf(InvalidFlagException.class)
                 .hasMessageStartingWith("--behavior: " + file + ": rules[0].behavior.fail: \"boom\" is none of");
     }
@@ -73,10 +65,10 @@ class HollowNodeOptionsTest {
     @Test
     void storedRulesLoadWithAWarningWhereTheyMatchNothing() throws URISyntaxException {
         Path file = Path.of(HollowNodeOptionsTest.class.getResource("released-behavior.yaml").toURI());
-        assertThat(HollowNodeOptions.parse("--behavior", file.toString()).behavior().rules().warnings())
+        assertThat(TestOptions.parse("--behavior", file.toString()).behavior().rules().warnings())
                 .map(warning -> warning.substring(0, warning.indexOf(':')))
                 .containsExactly("rules[1].namespaces", "rules[2].ownerKinds");
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString(), "--strict-behavior"))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString(), "--strict-behavior"))
                 .hasMessageStartingWith("--behavior: " + file + ": rules[1].namespaces: \"Shop\" matches no pod: ");
     }
 
@@ -85,15 +77,15 @@ class HollowNodeOptionsTest {
         String stage = "apiVersion: kwok.x-k8s.io/v1alpha1\nkind: Stage\nmetadata: {name: a}\nspec: {resourceRef: {kind: %s}}\n";
         String rules = "---\napiVersion: config.myriad.io/v1alpha1\nkind: Behavior\nrules: []\n";
         Path file = Files.writeString(directory.resolve("a.yaml"), stage.formatted("Node") + rules);
-        HollowNodeOptions options = HollowNodeOptions.parse("--behavior", file.toString());
+        HollowNodeOptions options = TestOptions.parse("--behavior", file.toString());
         assertThat(options.behavior().stages("Node")).hasSize(1);
         assertThat(options.behavior().stages("Pod")).isEmpty();
 
         Files.writeString(file, stage.formatted("Pod") + rules);
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString()))
                 .hasMessageEndingWith("rules have no effect beside stages for pods");
         Files.writeString(file, "apiVersion: v1\nkind: Pod\n");
-        assertThatThrownBy(() -> HollowNodeOptions.parse("--behavior", file.toString()))
+        assertThatThrownBy(() -> TestOptions.parse("--behavior", file.toString()))
                 .hasMessageEndingWith("found \"Pod\" of \"v1\"");
     }
 
@@ -104,7 +96,7 @@ class HollowNodeOptionsTest {
             "--cluster-cidr=10.0.0.0,--cluster-cidr", "'--cluster-cidr=10.0.0.0/8,11.0.0.0/8',each IP family",
             "--cluster-cidr=10.0.0.0/22,room for 4 nodes"})
     void namesTheFlagThatIsWrong(String flag, String named) {
-        assertThatThrownBy(() -> HollowNodeOptions.parse(flag))
+        assertThatThrownBy(() -> TestOptions.parse(flag))
                 .isInstanceOf(InvalidFlagException.class).hasMessageContaining(named)
                 .message().doesNotContain("\n");
     }

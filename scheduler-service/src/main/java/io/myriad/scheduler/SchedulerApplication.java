@@ -1,33 +1,25 @@
 package io.myriad.scheduler;
 
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
 
-import io.myriad.management.PreparedService;
-import io.myriad.management.ServiceApplication;
+import io.myriad.starter.EmbeddedService;
+import io.myriad.starter.MyriadService;
+import io.myriad.starter.ServiceApplication;
 
-/** The scheduler as a process of its own, or as a context among others. */
-public final class SchedulerApplication {
-    private SchedulerApplication() {}
-
-    /** Runs until the process is asked to end. */
+/** The scheduler, which takes kube-scheduler's place. */
+@SpringBootApplication(proxyBeanMethods = false)
+// The subpackages have no beans, and scanning them would delay every start.
+@ComponentScan(resourcePattern = "*.class")
+@MyriadService(flags = SchedulerFlags.class)
+public class SchedulerApplication {
     public static void main(String... arguments) {
-        ServiceApplication.main(SchedulerOptions.FLAGS, SchedulerApplication::prepare, arguments);
+        ServiceApplication.run(SchedulerApplication.class, arguments);
     }
 
-    /**
-     * Starts the scheduler and returns when it runs; it may still be waiting for the API server. Closing the context stops
-     * it.
-     *
-     * @throws io.myriad.flags.InvalidFlagException for wrong flags, with one line that names the flag
-     */
+    /** Starts the service in the caller's process, without an Actuator. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... arguments) {
-        return prepare(arguments).start();
-    }
-
-    /** Makes everything that {@link #start(String...) a start} needs; throws as that does. */
-    public static PreparedService prepare(String... arguments) {
-        SchedulerOptions options = SchedulerOptions.parse(arguments);
-        return ServiceApplication.prepare("scheduler", options.service(),
-                context -> SchedulerConfiguration.register(context, options));
+        return EmbeddedService.prepare(new SchedulerFlags(), SchedulerConfiguration.class, arguments).start();
     }
 }

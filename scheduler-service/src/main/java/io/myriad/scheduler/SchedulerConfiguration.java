@@ -1,35 +1,54 @@
 package io.myriad.scheduler;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.support.GenericApplicationContext;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
-import io.myriad.management.Readiness;
+import io.myriad.control.component.ReplicatedComponent;
+import io.myriad.control.election.LeaderElection;
+import io.myriad.control.election.Leadership;
+import io.myriad.leader.LeadershipConfiguration;
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
 
 /** Wires the scheduler. */
-final class SchedulerConfiguration {
-    private SchedulerConfiguration() {}
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, LeadershipConfiguration.class, SchedulerOptionsConfiguration.class})
+public final class SchedulerConfiguration {
+    /** The part before the slash is the field manager, as upstream's. */
+    private static final String USER_AGENT = "kube-scheduler/myriad";
 
-    static void register(GenericApplicationContext context, SchedulerOptions options) {
-        context.registerBean(SchedulerService.class,
-                () -> service(options, context.getBean(PrometheusMeterRegistry.class)));
-        // Ready means that scheduling could begin at once, whether or not this process leads.
-        context.registerBean("scheduler", HealthIndicator.class, () -> {
-            SchedulerService service = context.getBean(SchedulerService.class);
-            return () -> Readiness.of(service.problem())
-                    .withDetail("leader", service.leads()).build();
-        });
+    /** The API client, informers, election and secure port. {@link SchedulerService} closes them. */
+    @Bean(destroyMethod = "")
+    ReplicatedComponent component(SchedulerOptions options, MeterRegistry registry, MetricsText metricsText)
+            throws IOException {
+        LeaderElection election = options.election();
+        String name = election.enabled() ? election.name() : options.scheduling().profiles().getFirst().schedulerName();
+        return new ReplicatedComponent(
+                new ReplicatedComponent.Settings(name, options.api(), USER_AGENT, election, options.serving()),
+                registry,
+                metricsText);
     }
 
-    private static SchedulerService service(SchedulerOptions options, PrometheusMeterRegistry registry) {
-        try {
-            return new SchedulerService(options, registry, new MetricsText(registry::scrape));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Bean(destroyMethod = "")
+    SchedulerService schedulerService(SchedulerOptions options, ReplicatedComponent component, MeterRegistry registry)
+            throws IOException {
+        return new SchedulerService(options.scheduling(), component, registry);
+    }
+
+    @Bean
+    Leadership leadership(ReplicatedComponent component) {
+        return component.leadership();
+    }
+
+    /** Ready means that scheduling could begin at once, whether or not this replica leads. */
+    @Bean
+    Readiness schedulerHealthIndicator(ReplicatedComponent component, Leadership leadership) {
+        return new Readiness(
+                () -> Readiness.of(component.problem()).withDetail("leader", leadership.isLeader()).build());
     }
 }

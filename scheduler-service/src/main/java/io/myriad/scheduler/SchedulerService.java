@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,10 +17,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.component.ReplicatedComponent;
-import io.myriad.control.election.LeaderElection;
-import io.myriad.control.election.Leadership;
 import io.myriad.control.events.EventRecorder;
-import io.myriad.management.Service;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.config.Scheduling;
 import io.myriad.scheduler.core.Algorithm;
@@ -31,13 +27,13 @@ import io.myriad.scheduler.core.Profile;
 import io.myriad.scheduler.extender.HttpExtenders;
 import io.myriad.scheduler.loop.Input;
 import io.myriad.scheduler.loop.SchedulingLoop;
+import io.myriad.scheduler.queue.QueueSnapshot;
 import io.myriad.scheduler.queue.SchedulingQueue;
+import io.myriad.starter.Service;
 
 /** The scheduler of one replica. Every replica maintains the cluster state; only the leader schedules pods. */
 public final class SchedulerService implements Service, ReplicatedComponent.Workers {
     private static final Logger log = LoggerFactory.getLogger(SchedulerService.class);
-    /** The part before the slash is the field manager, as upstream's. */
-    private static final String USER_AGENT = "kube-scheduler/myriad";
     private static final long STOP_MILLIS = 5_000;
 
     private final ReplicatedComponent component;
@@ -46,24 +42,12 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
     private final SchedulingLoop loop;
     private final Thread thread;
 
-    /**
-     * Prepares everything; nothing runs before {@link #start}.
-     *
-     * @param registry for metrics
-     * @param metricsText the registry's content, for {@code /metrics}
-     */
-    public SchedulerService(SchedulerOptions options, MeterRegistry registry, Supplier<String> metricsText)
-            throws IOException {
-        Scheduling scheduling = options.scheduling();
+    SchedulerService(Scheduling scheduling, ReplicatedComponent component, MeterRegistry registry) throws IOException {
+        this.component = component;
         List<String> names = scheduling.profiles().stream().map(Profile::schedulerName).toList();
         if (!scheduling.withoutEffect().isEmpty()) {
             log.info("Without effect in the configuration: {}", String.join(", ", scheduling.withoutEffect()));
         }
-        LeaderElection election = options.election();
-        this.component = new ReplicatedComponent(
-                new ReplicatedComponent.Settings(election.enabled() ? election.name() : names.getFirst(), options.api(),
-                        USER_AGENT, election, options.serving()),
-                registry, metricsText);
         ApiClient client = component.client();
         names.forEach(name -> events.put(name, new EventRecorder(client, EventRecorder.Api.EVENTS, name,
                 name + "-" + component.identity(), Clock.systemUTC(), registry)));
@@ -120,19 +104,11 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         return Map.of(PodResourcesPage.PATH, new PodResourcesPage(component.client()));
     }
 
-    /** Why this replica is not ready; empty if it is. */
-    Optional<String> problem() {
-        return component.problem();
-    }
-
-    /** Whether this replica is the leader. */
-    public boolean leads() {
-        return component.isLeading();
-    }
-
-    /** Whether this replica holds the Lease; available before {@link #start}. */
-    public Leadership leadership() {
-        return component.leadership();
+    /** Asks the scheduling loop, which owns the queue, for a snapshot of it. */
+    CompletableFuture<QueueSnapshot> queue() {
+        CompletableFuture<QueueSnapshot> snapshot = new CompletableFuture<>();
+        loop.submit(new Input.Inspect(snapshot));
+        return snapshot;
     }
 
     @Override

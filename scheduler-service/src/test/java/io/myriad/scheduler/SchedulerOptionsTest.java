@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.testing.PinnedFlags;
 
@@ -18,26 +17,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class SchedulerOptionsTest {
     @Test
     void flagsMeanWhatTheyAlwaysMeant() throws IOException {
-        PinnedFlags.verify(SchedulerOptionsTest.class, SchedulerOptions::parse);
-    }
-
-    @Test
-    void everyFlagHasAReader() {
-        Flags flags = SchedulerOptions.FLAGS.parse();
-        SchedulerOptions.of(flags);
-        assertThat(flags.unread()).isEmpty();
+        PinnedFlags.verify(SchedulerOptionsTest.class, TestOptions::parse);
     }
 
     @Test
     void takesBothWaysToWriteAFlag() {
-        SchedulerOptions options = SchedulerOptions.parse("--kubeconfig", "/k", "--secure-port=0",
+        SchedulerOptions options = TestOptions.parse("--kubeconfig", "/k", "--secure-port=0",
                 "--servers=https://a:1,https://b:2", "--leader-elect=false", "--scheduler-name=x");
         assertThat(options.api().kubeconfig()).isEqualTo(Path.of("/k"));
         assertThat(options.serving().port()).isZero();
         assertThat(options.api().servers()).containsExactly(URI.create("https://a:1"), URI.create("https://b:2"));
         assertThat(options.election().enabled()).isFalse();
-        assertThat(SchedulerOptions.parse("--leader-elect").election().enabled()).isTrue();
-        assertThat(SchedulerOptions.parse("--leader-elect-lease-duration=20s").election().leaseDuration())
+        assertThat(TestOptions.parse("--leader-elect").election().enabled()).isTrue();
+        assertThat(TestOptions.parse("--leader-elect-lease-duration=20s").election().leaseDuration())
                 .hasSeconds(20);
     }
 
@@ -47,7 +39,7 @@ class SchedulerOptionsTest {
             "--leader-elect-lease-duration=5s,--leader-elect-lease-duration",
             "--tls-cert-file=a,--tls-private-key-file"})
     void namesTheFlagThatIsWrong(String flag, String named) {
-        assertThatThrownBy(() -> SchedulerOptions.parse(flag))
+        assertThatThrownBy(() -> TestOptions.parse(flag))
                 .isInstanceOf(InvalidFlagException.class).hasMessageContaining(named)
                 .message().doesNotContain("\n");
     }

@@ -12,8 +12,10 @@ import java.util.TreeSet;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
+import io.myriad.store.properties.ClusterProperties;
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.options.FeatureGates;
 
@@ -34,26 +36,27 @@ record ClusterOptions(Member self, List<Member> members, boolean existing, @Null
     private static final String MEMBERS = "--initial-cluster";
 
     /** @param name of this member */
-    static ClusterOptions of(Flags flags, FeatureGates gates, String name) {
-        List<URI> advertised = ListenOptions.urls(flags, ADVERTISED);
-        List<Member> members = members(flags, name, advertised.stream().map(URI::toString).toList());
+    static ClusterOptions of(ClusterProperties cluster, Flags flags, FeatureGates gates, String name) {
+        List<URI> advertised = ListenOptions.requirePorts(ADVERTISED, cluster.initialAdvertisePeerUrls());
+        List<Member> members = members(cluster, flags, name, advertised.stream().map(URI::toString).toList());
         Member self = members.stream().filter(member -> member.name().equals(name)).findFirst().orElseThrow();
         return new ClusterOptions(self, members,
-                flags.choice("--initial-cluster-state", "new", "existing").equals("existing"),
-                flags.file("--initial-snapshot"), flags.isOn("--force-new-cluster"),
-                flags.isOn("--rejoin-when-empty"), gates.isOn("SetMemberLocalAddr") ? address(advertised) : null);
+                cluster.initialClusterState().equals("existing"),
+                cluster.initialSnapshot(), cluster.forceNewCluster(),
+                cluster.rejoinWhenEmpty(), gates.isOn("SetMemberLocalAddr") ? address(advertised) : null);
     }
 
-    private static List<Member> members(Flags flags, String name, List<String> advertised) {
+    private static List<Member> members(ClusterProperties cluster, Flags flags, String name, List<String> advertised) {
         Map<String, List<String>> byName = new LinkedHashMap<>();
-        String given = flags.text(MEMBERS);
+        String given = cluster.initialCluster();
         for (String each : (given.isEmpty() ? name + "=" + String.join("," + name + "=", advertised) : given)
                 .split(",")) {
             int separator = each.indexOf('=');
             if (separator < 1) {
                 throw InvalidFlagException.expecting(MEMBERS, each, "NAME=URL");
             }
-            URI url = ListenOptions.requirePort(MEMBERS, Flags.url(MEMBERS, each.substring(separator + 1).strip()));
+            URI url = ListenOptions.requirePort(MEMBERS,
+                    FlagValues.parseUrl(MEMBERS, each.substring(separator + 1).strip()));
             byName.computeIfAbsent(each.substring(0, separator).strip(), absent -> new ArrayList<>())
                     .add(url.toString());
         }
@@ -65,7 +68,7 @@ record ClusterOptions(Member self, List<Member> members, boolean existing, @Null
             throw new InvalidFlagException(MEMBERS + " has " + String.join(",", own) + " for " + name + " but "
                     + ADVERTISED + " is " + String.join(",", advertised));
         }
-        String token = flags.text("--initial-cluster-token");
+        String token = cluster.initialClusterToken();
         return byName.entrySet().stream().map(entry -> Member.initial(entry.getKey(), entry.getValue(), token))
                 .toList();
     }

@@ -3,8 +3,10 @@ package io.myriad.store;
 import java.net.URI;
 import java.util.List;
 
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
+import io.myriad.store.properties.ListenProperties;
 
 /**
  * Where who is served.
@@ -23,9 +25,11 @@ record ListenOptions(List<URI> clients, List<String> advertised, List<URI> peers
     private static final String HTTP = "--listen-client-http-urls";
     private static final String METRICS = "--listen-metrics-urls";
 
-    static ListenOptions of(Flags flags, TlsOptions tls) {
-        ListenOptions options = new ListenOptions(required(flags, CLIENTS), advertised(flags), required(flags, PEERS),
-                flags.isGiven(PEERS), urls(flags, HTTP), urls(flags, METRICS));
+    static ListenOptions of(ListenProperties listen, Flags flags, TlsOptions tls) {
+        ListenOptions options = new ListenOptions(required(CLIENTS, listen.listenClientUrls()), advertised(listen),
+                required(PEERS, listen.listenPeerUrls()),
+                flags.isGiven(PEERS), requirePorts(HTTP, listen.listenClientHttpUrls()),
+                requirePorts(METRICS, listen.listenMetricsUrls()));
         String clientFiles = "--cert-file and --key-file, or --auto-tls";
         requireKeyPair(options.metrics, tls.clients(), METRICS, clientFiles);
         requireKeyPair(options.http, tls.clients(), HTTP, clientFiles);
@@ -34,22 +38,20 @@ record ListenOptions(List<URI> clients, List<String> advertised, List<URI> peers
         return options;
     }
 
-    private static List<String> advertised(Flags flags) {
-        List<URI> given = urls(flags, "--advertise-client-urls");
-        return (given.isEmpty() ? urls(flags, CLIENTS) : given).stream().map(URI::toString).toList();
+    private static List<String> advertised(ListenProperties listen) {
+        List<URI> given = requirePorts("--advertise-client-urls", listen.advertiseClientUrls());
+        return (given.isEmpty() ? listen.listenClientUrls() : given).stream().map(URI::toString).toList();
     }
 
-    private static List<URI> required(Flags flags, String name) {
-        List<URI> urls = urls(flags, name);
+    private static List<URI> required(String name, List<URI> urls) {
         if (urls.isEmpty()) {
-            throw InvalidFlagException.expecting(name, "", Flags.URL);
+            throw InvalidFlagException.expecting(name, "", FlagValues.URL);
         }
-        return urls;
+        return requirePorts(name, urls);
     }
 
     /** As etcd, which knows no usual port. */
-    static List<URI> urls(Flags flags, String name) {
-        List<URI> urls = flags.urls(name);
+    static List<URI> requirePorts(String name, List<URI> urls) {
         for (URI url : urls) {
             requirePort(name, url);
         }
@@ -58,7 +60,7 @@ record ListenOptions(List<URI> clients, List<String> advertised, List<URI> peers
 
     static URI requirePort(String name, URI url) {
         if (url.getPort() < 0) {
-            throw InvalidFlagException.expecting(name, url.toString(), Flags.URL);
+            throw InvalidFlagException.expecting(name, url.toString(), FlagValues.URL);
         }
         return url;
     }

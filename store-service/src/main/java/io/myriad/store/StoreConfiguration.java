@@ -1,43 +1,63 @@
 package io.myriad.store;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
+import io.myriad.store.failpoint.Failpoints;
 import io.myriad.store.server.member.StoreMember;
 
-/** Registers the store's beans and its health indicator. */
-final class StoreConfiguration {
+/** Wires the store. */
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, StoreOptionsConfiguration.class})
+public final class StoreConfiguration {
     private static final Logger log = LoggerFactory.getLogger(StoreConfiguration.class);
 
-    private StoreConfiguration() {}
-
-    static void register(GenericApplicationContext context, StoreOptions options) {
-        context.registerBean(StoreService.class, () -> service(context, options));
-        context.registerBean("store", HealthIndicator.class, () -> {
-            StoreService service = context.getBean(StoreService.class);
-            return () -> health(service);
-        });
-    }
-
-    private static StoreService service(GenericApplicationContext context, StoreOptions options) {
-        PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
-        StoreService service = new StoreService(options, registry, new MetricsText(registry::scrape));
-        service.failed().thenAccept(reason -> {
+    @Bean(destroyMethod = "")
+    StoreService storeService(StoreOptions options, MeterRegistry registry, MetricsText metricsText,
+            ConfigurableApplicationContext context) {
+        try {
+            Failpoints.start();
+        } catch (IllegalArgumentException e) {
+            throw new StoreStartException(String.valueOf(e.getMessage()));
+        }
+        StoreService service = new StoreService(options, registry, metricsText);
+        var _ = service.failed().thenAccept(reason -> {
             log.error("Store failed, exiting for restart: {}", reason);
-            // Not on this thread: it is the log's, which the context waits for.
+            // This is the thread of the Raft log, for which closing the context waits.
             new Thread(context::close, "store-end").start();
         });
         return service;
     }
 
+    @Bean
+    Readiness storeHealthIndicator(StoreService service) {
+        return new Readiness(() -> health(service));
+    }
+
+    @Bean
+    InfoContributor roleInfoContributor(StoreService service) {
+        return info -> {
+            StoreMember member = service.member();
+            if (member != null) {
+                RaftEndpoint.RaftStatus raft = RaftEndpoint.status(member);
+                info.withDetail("role", raft.role()).withDetail("leader", raft.leader());
+            }
+        };
+    }
+
     /**
-     * Ready means that a leader is known, that this member can write, and that another one can be stopped: this one votes and
-     * has the log.
+     * Ready means that a leader is known and that this member can write, votes and has caught up, so that a rolling
+     * update may stop the next member.
      */
     private static Health health(StoreService service) {
         StoreMember member = service.member();

@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.Reloaded;
-import io.myriad.management.ReloadedTls;
-import io.myriad.management.Service;
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.Service;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.Member;
 import io.myriad.store.raft.PeerTransport;
@@ -42,7 +41,7 @@ import io.myriad.store.value.ValueMetrics;
 import io.myriad.store.value.ValueNamespace;
 
 /** The running store as a Spring bean. It opens everything in order on start and closes it in reverse order. */
-final class StoreService implements Service {
+public final class StoreService implements Service {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreService.class);
     private static final long LEADER_POLL_MILLIS = 2;

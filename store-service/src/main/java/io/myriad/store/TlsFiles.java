@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -28,29 +27,26 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean s
         @Nullable Path trustedAuthorities, boolean clientCertificates, CertificateRules rules) {
 
     /**
-     * As the flags say it that begin with {@code prefix}.
+     * Checks that the flags fit together, and falls back to a self-signed certificate.
      *
-     * @param made where certificate and key are if the member makes them; null: it does not
+     * @param prefix the prefix of the flags' names, for errors
+     * @param generated the directory for a self-signed certificate; null to generate none
      */
-    static TlsFiles of(Flags flags, String prefix, @Nullable Path made, CertificateRules rules) {
+    TlsFiles validated(String prefix, @Nullable Path generated) {
         String authorities = prefix + "trusted-ca-file";
-        String clientCertificates = prefix + "client-cert-auth";
-        flags.requireBoth(prefix + "cert-file", prefix + "key-file");
-        TlsFiles files = new TlsFiles(flags.file(prefix + "cert-file"), flags.file(prefix + "key-file"), false,
-                flags.file(authorities), flags.isOn(clientCertificates), rules);
-        if (files.clientCertificates && files.trustedAuthorities == null) {
-            throw new InvalidFlagException(clientCertificates + " needs " + authorities);
+        if (clientCertificates && trustedAuthorities == null) {
+            throw new InvalidFlagException(prefix + "client-cert-auth needs " + authorities);
         }
-        if (!rules.isEmpty() && files.trustedAuthorities == null) {
+        if (!rules.isEmpty() && trustedAuthorities == null) {
             throw new InvalidFlagException("flags that restrict certificates need " + authorities);
         }
         if (!rules.commonNames().isEmpty() && !rules.hostnames().isEmpty()) {
             throw new InvalidFlagException(
                     prefix + "cert-allowed-cn and " + prefix + "cert-allowed-hostname are mutually exclusive");
         }
-        return made == null || files.isConfigured()
-                ? files
-                : new TlsFiles(made.resolve("cert.pem"), made.resolve("key.pem"), true, null, false, rules);
+        return generated == null || isConfigured()
+                ? this
+                : new TlsFiles(generated.resolve("cert.pem"), generated.resolve("key.pem"), true, null, false, rules);
     }
 
     boolean isConfigured() { return certificate != null && key != null; }

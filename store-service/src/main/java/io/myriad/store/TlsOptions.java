@@ -6,7 +6,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
+import io.myriad.store.properties.PeerTlsProperties;
+import io.myriad.store.properties.TlsProperties;
 
 /**
  * TLS with clients and between members.
@@ -22,19 +23,18 @@ import io.myriad.flags.Flags;
 record TlsOptions(TlsFiles clients, TlsFiles peers, TlsFiles toPeers, TlsRules rules, @Nullable Path metricsReaders,
         Duration selfSignedValidity) {
 
-    /** @param made where the member keeps certificates that it makes */
-    static TlsOptions of(Flags flags, Path made) {
-        TlsFiles clients = TlsFiles.of(flags, "--", flags.isOn("--auto-tls") ? made.resolve("client") : null,
-                new CertificateRules(flags.file("--client-crl-file"), Set.of(),
-                        Set.copyOf(flags.list("--client-cert-allowed-hostname"))));
-        TlsFiles peers = TlsFiles.of(flags, "--peer-", flags.isOn("--peer-auto-tls") ? made.resolve("peer") : null,
-                new CertificateRules(flags.file("--peer-crl-file"), Set.copyOf(flags.list("--peer-cert-allowed-cn")),
-                        Set.copyOf(flags.list("--peer-cert-allowed-hostname"))));
-        return new TlsOptions(clients, peers,
-                peers.showing(flags.file("--peer-client-cert-file"), flags.file("--peer-client-key-file")),
-                TlsRules.of(flags.text("--tls-min-version"), flags.text("--tls-max-version"),
-                        flags.text("--cipher-suites")),
-                flags.file("--metrics-trusted-ca-file"),
-                Duration.ofDays(365 * flags.number("--self-signed-cert-validity", 1, 100)));
+    /** @param generated the directory for the self-signed certificates of {@code --auto-tls} */
+    static TlsOptions of(TlsProperties tls, PeerTlsProperties peer, Path generated) {
+        TlsFiles clients = new TlsFiles(tls.certFile(), tls.keyFile(), false, tls.trustedCaFile(), tls.clientCertAuth(),
+                new CertificateRules(tls.clientCrlFile(), Set.of(), Set.copyOf(tls.clientCertAllowedHostname())))
+                .validated("--", tls.autoTls() ? generated.resolve("client") : null);
+        TlsFiles peers = new TlsFiles(peer.peerCertFile(), peer.peerKeyFile(), false, peer.peerTrustedCaFile(),
+                peer.peerClientCertAuth(),
+                new CertificateRules(peer.peerCrlFile(), Set.copyOf(peer.peerCertAllowedCn()),
+                        Set.copyOf(peer.peerCertAllowedHostname())))
+                .validated("--peer-", peer.peerAutoTls() ? generated.resolve("peer") : null);
+        return new TlsOptions(clients, peers, peers.showing(peer.peerClientCertFile(), peer.peerClientKeyFile()),
+                TlsRules.of(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites()), tls.metricsTrustedCaFile(),
+                Duration.ofDays(365L * tls.selfSignedCertValidity()));
     }
 }

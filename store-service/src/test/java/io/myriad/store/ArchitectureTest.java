@@ -32,7 +32,8 @@ final class ArchitectureTest {
             .resideInAPackage("com.alipay..");
 
     @ArchTest
-    static final ArchRule ONLY_THE_PROCESS_KNOWS_SPRING = noClasses().that().resideOutsideOfPackage("io.myriad.store")
+    static final ArchRule ONLY_THE_PROCESS_KNOWS_SPRING = noClasses().that()
+            .resideOutsideOfPackages("io.myriad.store", "io.myriad.store.properties")
             .should().dependOnClassesThat()
             .resideInAPackage("org.springframework..");
 

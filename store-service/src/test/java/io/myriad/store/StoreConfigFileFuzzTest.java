@@ -20,7 +20,7 @@ class StoreConfigFileFuzzTest extends FuzzTarget {
     @Override
     protected void accept(byte[] input) throws IOException {
         try {
-            StoreOptions.parse(Map.of(), StoreApplication.LEASE_CHECKPOINT_INTERVAL,
+            TestOptions.parse(Map.of(),
                     "--config-file=" + Files.write(file, input));
         } catch (InvalidFlagException invalid) {
             // The documented error.

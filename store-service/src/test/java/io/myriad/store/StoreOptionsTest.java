@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.store.server.options.AutoCompaction;
 import io.myriad.store.server.options.CompactionPace;
@@ -33,7 +32,7 @@ final class StoreOptionsTest {
     }
 
     private static StoreOptions parse(Map<String, String> environment, String... arguments) {
-        return StoreOptions.parse(environment, Duration.ofMinutes(5), arguments);
+        return TestOptions.parse(environment, arguments);
     }
 
     @Test
@@ -41,18 +40,10 @@ final class StoreOptionsTest {
         PinnedFlags.verify(StoreOptionsTest.class, StoreOptionsTest::parse);
     }
 
-    /** The file is read before the others, which may be in it. */
-    @Test
-    void everyFlagHasAReader() {
-        Flags flags = StoreOptions.FLAGS.parse();
-        StoreOptions.of(flags, Duration.ZERO);
-        assertThat(flags.unread()).containsExactly("--config-file");
-    }
-
     /** envtest looks for flags at the beginning of the help's lines. */
     @Test
     void theHelpNamesEachFlagAtTheBeginningOfALine() {
-        assertThat(StoreOptions.FLAGS.usage().lines().map(String::strip))
+        assertThat(StoreFlags.TABLE.usage().lines().map(String::strip))
                 .anyMatch(line -> line.startsWith("--data-dir"))
                 .anyMatch(line -> line.startsWith("--unsafe-no-fsync"));
     }
@@ -251,7 +242,7 @@ final class StoreOptionsTest {
             --no-such-flag | unknown flag: --no-such-flag
             --heartbeat-interval=300 | --election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]
             --election-timeout=60000 | invalid value "60000" for --election-timeout: a number from 10 to 50000 is expected
-            --snapshot-count=0 | invalid value "0" for --snapshot-count: a number from 1 to 9223372036854775807 is expected
+            --snapshot-count=0 | invalid value "0" for --snapshot-count: a number of at least 1 is expected
             --listen-client-urls=localhost:2379 | invalid value "localhost:2379" for --listen-client-urls: http://HOST:PORT or https://HOST:PORT is expected
             --listen-client-urls= | invalid value "" for --listen-client-urls: http://HOST:PORT or https://HOST:PORT is expected
             --listen-client-urls=https://localhost:2379 | --listen-client-urls: https://localhost:2379 needs --cert-file and --key-file, or --auto-tls
@@ -284,7 +275,7 @@ final class StoreOptionsTest {
             --peer-cert-allowed-cn=a | flags that restrict certificates need --peer-trusted-ca-file
             --self-signed-cert-validity=0 | invalid value "0" for --self-signed-cert-validity: a number from 1 to 100 is expected
             --max-concurrent-streams=0 | invalid value "0" for --max-concurrent-streams: a number from 1 to 4294967295 is expected
-            --compaction-batch-limit=-1 | invalid value "-1" for --compaction-batch-limit: a number from 0 to 2147483647 is expected
+            --compaction-batch-limit=-1 | invalid value "-1" for --compaction-batch-limit: a number of at least 0 is expected
             --logger=capnslog | invalid value "capnslog" for --logger: zap is expected
             """)
     void wrongFlagsAreNamed(String flag, String message) {

@@ -85,7 +85,8 @@ final class StoreProcess implements AutoCloseable {
                             "--sun-misc-unsafe-memory-access=allow",
                             "-XX:+AutoCreateSharedArchive",
                             "-XX:SharedArchiveFile=" + SHARED.resolve("classes.jsa"), "-Xlog:disable",
-                            "-Dorg.springframework.boot.logging.LoggingSystem=none", "-Dstore.log.level=INFO", "-cp",
+                            "-Dorg.springframework.boot.logging.LoggingSystem=none",
+                            "-Dspring.boot.enableautoconfiguration=false", "-Dstore.log.level=INFO", "-cp",
                             JarClassPath.in(SHARED.resolve("jars")), StoreApplication.class.getName()));
             command.addAll(flags);
             long logStart = Files.exists(log) ? Files.size(log) : 0;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +17,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 
+import io.myriad.starter.EmbeddedService;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.LeaseGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
@@ -37,7 +41,7 @@ final class TestStore implements AutoCloseable {
 
     /** Starts a store of one member that listens in plaintext. */
     static TestStore start(Path directory, String... flags) {
-        return start(StoreApplication.LEASE_CHECKPOINT_INTERVAL, directory, flags);
+        return start(Duration.ofMinutes(5), directory, flags);
     }
 
     /** As that, with another time between checkpoints of leases, if there are any. */
@@ -45,12 +49,16 @@ final class TestStore implements AutoCloseable {
         List<String> arguments = new ArrayList<>(
                 List.of("--data-dir", directory.toString(), "--listen-client-urls", "http://127.0.0.1:0"));
         arguments.addAll(List.of(flags));
-        return new TestStore(StoreApplication.start(leaseCheckpointInterval, arguments.toArray(new String[0])));
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("test",
+                Map.of(StoreOptionsConfiguration.LEASE_CHECKPOINT_INTERVAL, leaseCheckpointInterval.toString())));
+        return new TestStore(
+                EmbeddedService.prepare(new StoreFlags(), StoreConfiguration.class, arguments, environment).start());
     }
 
     /** Starts a store of three members; each has a directory of its own. */
     static List<TestStore> startThree(Path directory, String... flags) throws Exception {
-        return startThree(StoreApplication.LEASE_CHECKPOINT_INTERVAL, directory, flags);
+        return startThree(Duration.ofMinutes(5), directory, flags);
     }
 
     /** As that, with another time between checkpoints of leases, if there are any. */

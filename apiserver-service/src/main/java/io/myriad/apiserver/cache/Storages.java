@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -254,6 +255,13 @@ public final class Storages implements AutoCloseable {
     }
 
     /** Ends all watches and stops; the stores stay open. */
+    /** Returns the state of all watch caches, those with the most objects first. */
+    public List<CacheStatus> status() {
+        return byPrefix.values().stream().map(WatchCache::status)
+                .sorted(Comparator.comparingLong(CacheStatus::objects).reversed().thenComparing(CacheStatus::resource))
+                .toList();
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();

@@ -89,6 +89,13 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         metrics.gauge("apiserver_resource_objects", this, cache -> cache.core.state().tree().size());
     }
 
+    CacheStatus status() {
+        CacheState state = core.state();
+        return new CacheStatus(groupResource, state.ready(), state.tree().size(), state.revision(),
+                core.history().size(),
+                core.history().retainedBytes(), core.indexes().count());
+    }
+
     @Override
     public CacheCore core() {
         return core;

@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +43,7 @@ public final class InstanceCleanup implements AutoCloseable {
             new Selection("", LabelSelector.everything(), FieldSelector.everything()), "",
             ObjectStorage.VersionMatch.UNSET, 0, "");
 
-    private final Supplier<Registry> registry;
+    private final Registry registry;
     private final ObjectWriter writer;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
 
@@ -52,7 +51,7 @@ public final class InstanceCleanup implements AutoCloseable {
      * @param registry deletes the instances
      * @param writer updates the CRD
      */
-    public InstanceCleanup(Supplier<Registry> registry, ObjectWriter writer) {
+    public InstanceCleanup(Registry registry, ObjectWriter writer) {
         this.registry = registry;
         this.writer = writer;
     }
@@ -104,7 +103,7 @@ public final class InstanceCleanup implements AutoCloseable {
             // If a user removes the finalizer manually, this thread is interrupted and the storage is closed.
             informer.start().synced().get();
             while (!resource.storage().list(EVERYTHING).items().isEmpty()) {
-                registry.get().deleteCollection(resource, EVERYTHING, request(), DeleteOptions.NONE);
+                registry.deleteCollection(resource, EVERYTHING, request(), DeleteOptions.NONE);
                 removals.acquire();
                 removals.drainPermits();
             }

@@ -20,7 +20,6 @@ import io.myriad.api.custom.Structural;
 import io.myriad.api.schema.Resource;
 import io.myriad.apiserver.registry.ObjectForm;
 import io.myriad.apiserver.registry.ServedResource;
-import io.myriad.apiserver.registry.WriteHooks;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.StoredKind;
@@ -105,7 +104,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
                     ? engine.evaluator(schema.structural())
                     : RuleEvaluator.NONE;
             resources.add(new ServedResource(describe(definition, version, schema),
-                    new CustomStrategy(version, schema, rules), objects, served.form(), WriteHooks.NONE,
+                    new CustomStrategy(version, schema, rules), objects, served.form(),
                     new CustomVersion(definition, version, schema)));
             columns.put(served.form().servedKind(), CustomColumns.of(version.printerColumns()));
         }

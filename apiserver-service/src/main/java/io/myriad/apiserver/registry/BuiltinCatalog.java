@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
@@ -24,22 +23,19 @@ public final class BuiltinCatalog {
     private final Map<String, Boolean> runtimeConfig;
     private final StorageProvider storages;
     private final BiFunction<GroupVersionKind, Boolean, Strategy> strategies;
-    private final Function<Resource, WriteHooks> hooks;
 
     /**
      * @param schema the schema tables
      * @param runtimeConfig the group versions and resources enabled or disabled by {@code --runtime-config}
      * @param storages provides the storage of each resource
      * @param strategies returns the strategy of a kind, given whether it has a status subresource
-     * @param hooks returns the write hooks of a resource
      */
     public BuiltinCatalog(Schema schema, Map<String, Boolean> runtimeConfig, StorageProvider storages,
-            BiFunction<GroupVersionKind, Boolean, Strategy> strategies, Function<Resource, WriteHooks> hooks) {
+            BiFunction<GroupVersionKind, Boolean, Strategy> strategies) {
         this.schema = schema;
         this.runtimeConfig = runtimeConfig;
         this.storages = storages;
         this.strategies = strategies;
-        this.hooks = hooks;
     }
 
     /**
@@ -93,7 +89,7 @@ public final class BuiltinCatalog {
         Conversion conversion = form.conversion();
         served.put(resource.name(),
                 new ServedResource(resource, conversion == null ? strategy : conversion.strategy(strategy),
-                        stored.storage(), form, hooks.apply(resource), null));
+                        stored.storage(), form, null));
     }
 
     /** Returns the conversion between the stored and the served form of a resource. */

@@ -111,10 +111,10 @@ final class Creator {
         }
         resource.strategy().dropDisabledFields(object);
         resource.strategy().prepareForCreate(object);
-        WriteHooks.Outcome outcome = resource.hooks().beforeWrite(object, null, request.dryRun());
+        WriteHooks.Outcome outcome = writes.hooks(resource).beforeWrite(object, null, request.dryRun());
         boolean valid = false;
         try {
-            List<FieldError> errors = new ArrayList<>(resource.hooks().check(object, null, request));
+            List<FieldError> errors = new ArrayList<>(writes.hooks(resource).check(object, null, request));
             errors.addAll(resource.strategy().validateCreate(object));
             Writes.requireValid(resource, object, ObjectMetaValidation.of(resource).checkNew(object), errors);
             resource.strategy().warnings(object, null).forEach(request.warnings());

@@ -112,10 +112,10 @@ final class Deleter {
                 request.name(), null, old);
         writes.admission().admit(attributes);
         writes.admission().validate(attributes);
-        boolean heldBack = !metadata.finalizers().isEmpty() || !resource.hooks().mayVanish(object);
+        boolean heldBack = !metadata.finalizers().isEmpty() || !writes.hooks(resource).mayVanish(object);
         if (mark == Mark.NONE && heldBack) {
             markDeleting(metadata);
-            resource.hooks().adjustMarked(object);
+            writes.hooks(resource).adjustMarked(object);
         }
         if (mark == Mark.NONE && !heldBack) {
             return remove(resource, current, old, request, false);
@@ -156,7 +156,7 @@ final class Deleter {
                     ? new Outcome.Done(true, false, new Result.Stored(200, resource, current))
                     : new Outcome.Changed();
         }
-        resource.hooks().afterDelete(object);
+        writes.hooks(resource).afterDelete(object);
         return new Outcome.Done(true, false, new Result.Stored(200, resource, removed));
     }
 

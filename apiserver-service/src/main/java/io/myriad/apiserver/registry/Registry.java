@@ -1,6 +1,7 @@
 package io.myriad.apiserver.registry;
 
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -40,15 +41,28 @@ public final class Registry {
      */
     public Registry(AdmissionChain admission, FieldOwnership ownership, Authorizer authorizer, InstantSource clock,
             RandomGenerator random) {
-        this.writes = new Writes(admission, ownership, clock, random);
+        this(new Writes(admission, ownership, Map.of(), clock, random), authorizer);
+    }
+
+    private Registry(Writes writes, Authorizer authorizer) {
+        this.writes = writes;
         this.creator = new Creator(writes);
         this.updater = new Updater(writes, creator);
         this.renewer = new Renewer(writes);
         this.deleter = new Deleter(writes);
         this.collectionDeleter = new CollectionDeleter(deleter);
         this.unreadableDeleter = new UnreadableDeleter(authorizer);
-        this.patcher = new Patcher(ownership);
+        this.patcher = new Patcher(writes.ownership());
         this.authorizer = authorizer;
+    }
+
+    /**
+     * Returns a registry that also runs hooks. Hooks that write objects themselves use this one.
+     *
+     * @param hooks by the name of a built-in resource without its group, such as {@code services}
+     */
+    public Registry withHooks(Map<String, WriteHooks> hooks) {
+        return new Registry(writes.withHooks(hooks), authorizer);
     }
 
     public Writes writes() {

@@ -21,41 +21,40 @@ public final class RegistryWriter implements ObjectWriter {
     private static final String MANAGER = "kube-apiserver";
 
     private final Supplier<ResourceCatalog.State> catalog;
-    private final Supplier<Registry> registry;
+    private final Registry registry;
 
-    /** @param registry supplied lazily, because building the registry requires a writer */
-    public RegistryWriter(Supplier<ResourceCatalog.State> catalog, Supplier<Registry> registry) {
+    public RegistryWriter(Supplier<ResourceCatalog.State> catalog, Registry registry) {
         this.catalog = catalog;
         this.registry = registry;
     }
 
     @Override
     public void create(GroupVersionResource resource, String namespace, ObjectNode object) {
-        registry.get().create(served(resource), object, request("create", namespace, "", ""));
+        registry.create(served(resource), object, request("create", namespace, "", ""));
     }
 
     @Override
     public void update(GroupVersionResource resource, String namespace, ObjectNode object) {
-        registry.get().update(served(resource), Strategy.Target.MAIN, object,
+        registry.update(served(resource), Strategy.Target.MAIN, object,
                 request("update", namespace, Metadata.of(object).name(), ""));
     }
 
     @Override
     public void updateStatus(GroupVersionResource resource, String namespace, ObjectNode object) {
-        registry.get().update(served(resource), Strategy.Target.STATUS, object,
+        registry.update(served(resource), Strategy.Target.STATUS, object,
                 request("update", namespace, Metadata.of(object).name(), "status"));
     }
 
     @Override
     public void applyStatus(GroupVersionResource resource, ObjectNode part, String manager) {
-        registry.get().patch(served(resource), Strategy.Target.STATUS, PatchType.APPLY,
+        registry.patch(served(resource), Strategy.Target.STATUS, PatchType.APPLY,
                 part.toString().getBytes(StandardCharsets.UTF_8), true,
                 request("patch", "", Metadata.of(part).name(), "status", manager));
     }
 
     @Override
     public void delete(GroupVersionResource resource, String namespace, String name) {
-        registry.get().delete(served(resource), request("delete", namespace, name, ""), DeleteOptions.NONE);
+        registry.delete(served(resource), request("delete", namespace, name, ""), DeleteOptions.NONE);
     }
 
     private ServedResource served(GroupVersionResource resource) {

@@ -29,11 +29,10 @@ import io.myriad.apiserver.storage.ObjectStorage;
  * @param strategy the defaulting and validation of the kind
  * @param storage the storage, shared by all versions of the resource
  * @param form the conversion between stored and served objects
- * @param hooks side effects of writes, such as allocating cluster IPs
  * @param customKind facts from the CustomResourceDefinition, or null for a built-in kind
  */
 public record ServedResource(Resource resource, Strategy strategy, ObjectStorage storage, ObjectForm form,
-        WriteHooks hooks, @Nullable CustomKind customKind) {
+        @Nullable CustomKind customKind) {
     public boolean custom() {
         return customKind != null;
     }

@@ -217,7 +217,7 @@ public final class Updater {
         Runnable validation = () -> {
             List<FieldError> errors = new ArrayList<>(scope.validate().apply(object, old));
             if (scope.target() == Strategy.Target.STATUS) {
-                errors.addAll(resource.hooks().check(object, old, request));
+                errors.addAll(writes.hooks(resource).check(object, old, request));
             }
             Writes.requireValid(resource, object, ObjectMetaValidation.of(resource).checkChanged(object, old), errors);
         };
@@ -246,10 +246,10 @@ public final class Updater {
      * Runs the write hooks. If they reject the update, validation errors take precedence, because upstream allocates
      * only for valid updates. On a create the order is reversed.
      */
-    private static WriteHooks.Outcome runHooks(ServedResource resource, ObjectNode object, ObjectNode old,
+    private WriteHooks.Outcome runHooks(ServedResource resource, ObjectNode object, ObjectNode old,
             WriteRequest request, Runnable validation) {
         try {
-            return resource.hooks().beforeWrite(object, old, request.dryRun());
+            return writes.hooks(resource).beforeWrite(object, old, request.dryRun());
         } catch (StatusException rejected) {
             if (rejected.status().reason() == StatusReason.INVALID) {
                 validation.run();
@@ -259,20 +259,20 @@ public final class Updater {
     }
 
     /** Whether the update removes the last finalizer of a terminating object, so that it must be deleted. */
-    private static boolean vanishes(ServedResource resource, ObjectNode object, ObjectNode old) {
+    private boolean vanishes(ServedResource resource, ObjectNode object, ObjectNode old) {
         Metadata before = Metadata.of(old);
         Long grace = before.deletionGracePeriodSeconds();
         return Metadata.of(object).finalizers().isEmpty() && before.isDeleting() && (grace == null || grace == 0)
-                && resource.hooks().mayVanish(object);
+                && writes.hooks(resource).mayVanish(object);
     }
 
-    private static @Nullable Result remove(ServedResource resource, ObjectNode object, CachedObject current,
+    private @Nullable Result remove(ServedResource resource, ObjectNode object, CachedObject current,
             WriteRequest request) {
         if (!request.dryRun()) {
             if (resource.storage().remove(current) == null) {
                 return null;
             }
-            resource.hooks().afterDelete(object);
+            writes.hooks(resource).afterDelete(object);
         }
         return Result.Tree.of(200, resource, object);
     }

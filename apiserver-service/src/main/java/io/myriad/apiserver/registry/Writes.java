@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -34,14 +35,25 @@ public final class Writes {
 
     private final AdmissionChain admission;
     private final FieldOwnership ownership;
+    private final Map<String, WriteHooks> hooks;
     private final InstantSource clock;
     private final RandomGenerator random;
 
-    Writes(AdmissionChain admission, FieldOwnership ownership, InstantSource clock, RandomGenerator random) {
+    Writes(AdmissionChain admission, FieldOwnership ownership, Map<String, WriteHooks> hooks, InstantSource clock,
+            RandomGenerator random) {
         this.admission = admission;
         this.ownership = ownership;
+        this.hooks = hooks;
         this.clock = clock;
         this.random = random;
+    }
+
+    Writes withHooks(Map<String, WriteHooks> replacement) {
+        return new Writes(admission, ownership, Map.copyOf(replacement), clock, random);
+    }
+
+    WriteHooks hooks(ServedResource resource) {
+        return resource.custom() ? WriteHooks.NONE : hooks.getOrDefault(resource.name().resource(), WriteHooks.NONE);
     }
 
     public AdmissionChain admission() {

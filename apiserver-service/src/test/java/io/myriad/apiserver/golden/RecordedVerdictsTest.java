@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -163,13 +161,10 @@ class RecordedVerdictsTest {
     }
 
     private void agree(List<JsonNode> definitions) {
-        AtomicReference<ResourceCatalog> made = new AtomicReference<>();
-        AtomicReference<Registry> operations = new AtomicReference<>();
-        ResourceCatalog catalog = catalog(hooks(() -> made.get().state(), operations::get));
-        made.set(catalog);
-        Registry registry = new Registry(new AdmissionChain(List.of()), new SchemaOwnership(catalog::state, clock),
+        ResourceCatalog catalog = catalog();
+        Registry plain = new Registry(new AdmissionChain(List.of()), new SchemaOwnership(catalog::state, clock),
                 EVERYTHING, clock, new Random(1));
-        operations.set(registry);
+        Registry registry = plain.withHooks(hooks(catalog::state, plain));
         Map<String, String> differences = new TreeMap<>();
         for (JsonNode definition : definitions) {
             Set<ServedResource> written = new HashSet<>();
@@ -251,23 +246,19 @@ class RecordedVerdictsTest {
     }
 
     /** The hooks that take part in validation. */
-    private static Function<Resource, WriteHooks> hooks(Supplier<ResourceCatalog.State> catalog,
-            Supplier<Registry> registry) {
+    private static Map<String, WriteHooks> hooks(Supplier<ResourceCatalog.State> catalog,
+            Registry registry) {
         ObjectLookup lookup = new CatalogLookup(catalog);
         Random random = new Random(1);
         WriteHooks services = new ServiceAllocation(new AddressObjects(AddressRange.parseAll("10.0.0.0/16"), lookup,
                 new RegistryWriter(catalog, registry), random),
                 new PortBitmap(new InMemoryKeyValueStore(random), "/registry/ranges/servicenodeports", 30000, 32767,
                         random));
-        return resource -> switch (resource.name().groupResource()) {
-            case "services" -> services;
-            case "resourceclaims.resource.k8s.io", "resourceclaimtemplates.resource.k8s.io" ->
-                new DeviceAccessHooks(lookup, () -> EVERYTHING);
-            default -> WriteHooks.NONE;
-        };
+        WriteHooks devices = new DeviceAccessHooks(lookup, EVERYTHING);
+        return Map.of("services", services, "resourceclaims", devices, "resourceclaimtemplates", devices);
     }
 
-    private ResourceCatalog catalog(Function<Resource, WriteHooks> hooks) {
+    private ResourceCatalog catalog() {
         InMemoryStore store = new InMemoryStore();
         Map<String, ObjectStorage> byPrefix = new HashMap<>();
         return new BuiltinCatalog(schema, Map.of(), (resource, strategy) -> {
@@ -281,7 +272,7 @@ class RecordedVerdictsTest {
                     byPrefix.computeIfAbsent(stored.prefix(),
                             prefix -> store.storage(resource.name().groupResource(), indexer(resource, stored))),
                     stored.kind(), stored.encoding());
-        }, strategies::of, hooks).build();
+        }, strategies::of).build();
     }
 
     private Indexer indexer(Resource resource, StoredKind stored) {

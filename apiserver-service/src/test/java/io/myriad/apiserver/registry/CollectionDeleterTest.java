@@ -96,7 +96,7 @@ class CollectionDeleterTest {
             }
             StoredKind stored = keys.builtin(resource);
             return new StorageProvider.Stored(observed(store, resource), stored.kind(), stored.encoding());
-        }, strategies::of, resource -> WriteHooks.NONE).build();
+        }, strategies::of).build();
     }
 
     /** Writes down what is read, and lets something happen once there is a list. */

@@ -46,7 +46,7 @@ final class RegistryInMemory {
             StoredKind stored = keys.builtin(resource);
             return new StorageProvider.Stored(store.storage(name, new ProtobufIndexer(resource.type(), Map.of())),
                     stored.kind(), stored.encoding());
-        }, new Strategies(clock)::of, resource -> WriteHooks.NONE).build().state();
+        }, new Strategies(clock)::of).build().state();
         registry = new Registry(admission, new SchemaOwnership(() -> catalog, clock), new Everything(), clock,
                 new Random(1));
     }

@@ -7,9 +7,9 @@ import java.util.TreeSet;
 import io.myriad.certificates.CertificateRequest;
 
 /** The built-in signers. Each validates that a request matches its purpose. */
-enum Signer {
+public enum Signer {
     /** Signs kubelet serving certificates. */
-    KUBELET_SERVING("kubernetes.io/kubelet-serving", "kubelet-serving") {
+    KUBELET_SERVING("kubernetes.io/kubelet-serving") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
             if (!request.organizations().equals(NODES)) {
@@ -29,7 +29,7 @@ enum Signer {
         }
     },
     /** Signs kubelet client certificates for the API server. */
-    KUBELET_CLIENT("kubernetes.io/kube-apiserver-client-kubelet", "kubelet-client") {
+    KUBELET_CLIENT("kubernetes.io/kube-apiserver-client-kubelet") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
             if (!request.organizations().equals(NODES)) {
@@ -51,7 +51,7 @@ enum Signer {
         }
     },
     /** Signs client certificates for the API server. */
-    API_CLIENT("kubernetes.io/kube-apiserver-client", "kube-apiserver-client") {
+    API_CLIENT("kubernetes.io/kube-apiserver-client") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
             for (String usage : usages) {
@@ -65,7 +65,7 @@ enum Signer {
         }
     },
     /** Signs any request, with no guarantee of trust. Only the v1beta1 API could request it. */
-    LEGACY_UNKNOWN("kubernetes.io/legacy-unknown", "legacy-unknown") {
+    LEGACY_UNKNOWN("kubernetes.io/legacy-unknown") {
         @Override
         String problem(CertificateRequest request, Set<String> usages) {
             return "";
@@ -80,21 +80,14 @@ enum Signer {
     private static final String ENCIPHERMENT = "key encipherment";
 
     private final String signerName;
-    private final String flag;
 
-    Signer(String signerName, String flag) {
+    Signer(String signerName) {
         this.signerName = signerName;
-        this.flag = flag;
     }
 
     /** Returns its {@code spec.signerName}. */
     String signerName() {
         return signerName;
-    }
-
-    /** Returns the signer's part of the {@code --cluster-signing-*} flag names. */
-    String flag() {
-        return flag;
     }
 
     /** Returns why the signer rejects a request, or empty if the request is valid. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.api.value.Cidr;
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -25,21 +24,26 @@ public record NodeIpamOptions(List<Cluster> clusters, List<Cidr> services) {
      */
     record Cluster(Cidr range, int nodePrefix) {}
 
-    /** As the flags say it. */
-    public static NodeIpamOptions of(Flags flags) {
-        List<Cidr> ranges = ranges(flags, RANGES);
-        List<Cidr> services = ranges(flags, "--service-cluster-ip-range");
-        int common = flags.integer(SIZE, 0, 128);
-        int ipv4 = flags.integer(SIZE + "-ipv4", 0, 32);
-        int ipv6 = flags.integer(SIZE + "-ipv6", 0, 128);
-        if (!flags.isOn("--allocate-node-cidrs")) {
+    /** The prefix lengths of a node's range: for any address family, for IPv4 and for IPv6; 0 if not set. */
+    public record MaskSizes(int common, int ipv4, int ipv6) {}
+
+    /** Validates the values of the flags for node CIDRs. */
+    public static NodeIpamOptions of(boolean allocate, List<String> clusterCidrs, List<String> serviceCidrs,
+            MaskSizes sizes) {
+        List<Cidr> ranges = ranges(RANGES, clusterCidrs);
+        List<Cidr> services = ranges("--service-cluster-ip-range", serviceCidrs);
+        int common = sizes.common();
+        int ipv4 = sizes.ipv4();
+        int ipv6 = sizes.ipv6();
+        if (!allocate) {
             return new NodeIpamOptions(List.of(), List.of());
         }
         if (ranges.isEmpty()) {
             throw new InvalidFlagException("--allocate-node-cidrs needs " + RANGES);
         }
         if (ranges.size() > 2 || ranges.size() == 2 && ranges.getFirst().bits() == ranges.getLast().bits()) {
-            throw InvalidFlagException.expecting(RANGES, flags.text(RANGES), "one range for each address family");
+            throw InvalidFlagException.expecting(RANGES, String.join(",", clusterCidrs),
+                    "one range for each address family");
         }
         if (common != 0 && (ranges.size() == 2 || ipv4 != 0 || ipv6 != 0)) {
             throw new InvalidFlagException(
@@ -58,11 +62,11 @@ public record NodeIpamOptions(List<Cluster> clusters, List<Cidr> services) {
         return new NodeIpamOptions(List.copyOf(clusters), services);
     }
 
-    private static List<Cidr> ranges(Flags flags, String name) {
+    private static List<Cidr> ranges(String name, List<String> values) {
         try {
-            return flags.list(name).stream().map(Cidr::parse).toList();
+            return values.stream().map(Cidr::parse).toList();
         } catch (IllegalArgumentException e) {
-            throw InvalidFlagException.expecting(name, flags.text(name), "a range like 10.0.0.0/16, or two");
+            throw InvalidFlagException.expecting(name, String.join(",", values), "a range like 10.0.0.0/16, or two");
         }
     }
 }

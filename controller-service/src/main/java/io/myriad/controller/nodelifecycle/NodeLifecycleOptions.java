@@ -1,7 +1,5 @@
 package io.myriad.controller.nodelifecycle;
 
-import io.myriad.flags.Flags;
-
 /**
  * When nodes count as lost, and how fast they are emptied.
  *
@@ -13,12 +11,4 @@ import io.myriad.flags.Flags;
  * @param largeClusterNodes nodes above which a zone is large
  */
 public record NodeLifecycleOptions(long monitorPeriodMillis, long monitorGracePeriodMillis, double evictionRate,
-        double secondaryEvictionRate, double unhealthyZoneThreshold, int largeClusterNodes) {
-    /** As the flags say it. */
-    public static NodeLifecycleOptions of(Flags flags) {
-        return new NodeLifecycleOptions(flags.millis("--node-monitor-period", 1),
-                flags.millis("--node-monitor-grace-period", 1), flags.decimal("--node-eviction-rate"),
-                flags.decimal("--secondary-node-eviction-rate"), flags.decimal("--unhealthy-zone-threshold"),
-                flags.integer("--large-cluster-size-threshold", 0, Integer.MAX_VALUE));
-    }
-}
+        double secondaryEvictionRate, double unhealthyZoneThreshold, int largeClusterNodes) {}

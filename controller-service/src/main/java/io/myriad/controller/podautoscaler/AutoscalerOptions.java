@@ -2,8 +2,6 @@ package io.myriad.controller.podautoscaler;
 
 import java.time.Duration;
 
-import io.myriad.flags.Flags;
-
 /**
  * How autoscalers weigh metrics.
  *
@@ -14,13 +12,4 @@ import io.myriad.flags.Flags;
  * @param initialReadinessDelay how late after its start a pod may become ready for the first time
  */
 public record AutoscalerOptions(long syncPeriodMillis, Duration downscaleStabilization, double tolerance,
-        Duration cpuInitialization, Duration initialReadinessDelay) {
-    /** As the flags say it. */
-    public static AutoscalerOptions of(Flags flags) {
-        return new AutoscalerOptions(flags.millis("--horizontal-pod-autoscaler-sync-period", 1),
-                flags.duration("--horizontal-pod-autoscaler-downscale-stabilization"),
-                flags.decimal("--horizontal-pod-autoscaler-tolerance"),
-                flags.duration("--horizontal-pod-autoscaler-cpu-initialization-period"),
-                flags.duration("--horizontal-pod-autoscaler-initial-readiness-delay"));
-    }
-}
+        Duration cpuInitialization, Duration initialReadinessDelay) {}

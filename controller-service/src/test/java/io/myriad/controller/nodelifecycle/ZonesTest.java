@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.controller.ControllerOptions;
+import io.myriad.controller.TestOptions;
 import io.myriad.controller.model.Node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ZonesTest {
-    private static final NodeLifecycleOptions OPTIONS = ControllerOptions.parse().nodes();
+    private static final NodeLifecycleOptions OPTIONS = TestOptions.parse().nodes();
 
     private static List<Node> zone(String zone, int ready, int lost) {
         List<Node> nodes = new ArrayList<>();

@@ -3,6 +3,9 @@ package io.myriad.flags;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
 
@@ -24,24 +27,55 @@ public record Flag(String section, String name, String type, String byDefault, S
     /** Whether something reads it. */
     public boolean isUsed() { return taken.equals("used"); }
 
+    /** Whether the flag belongs to an earlier upstream version; such flags are accepted but not listed in the help. */
+    public boolean isFormer() {
+        return section.equals(FlagTable.FORMER);
+    }
+
     boolean isSwitch() { return type.equals("bool"); }
 
     /** Whether each time that it is given adds values; of others the last time counts. */
-    boolean isList() {
+    public boolean isList() {
         return LISTS.contains(type);
     }
 
     /** The name of the flag that this is another name of; its own name if it is none. */
-    String target() {
+    public String target() {
         return taken.startsWith(ALIAS) ? taken.substring(ALIAS.length()) : name;
     }
 
     boolean truth(String value) {
-        Boolean truth = Flags.truth(value);
+        Boolean truth = FlagValues.parseBoolean(value);
         if (truth == null) {
             throw InvalidFlagException.expecting("--" + name, value, "true or false");
         }
         return truth;
+    }
+
+    /**
+     * Converts values to the flag's type.
+     *
+     * @param given the values that were set, or null for the default
+     */
+    Object parse(@Nullable List<String> given) {
+        String flag = "--" + name;
+        String defaultValue = isList() ? withoutBrackets(byDefault) : byDefault;
+        List<String> all = given != null ? given : defaultValue.isEmpty() ? List.of() : List.of(defaultValue);
+        String last = all.isEmpty() ? "" : all.getLast();
+        return switch (type) {
+            case "bool" -> truth(last);
+            case "int", "Level" -> FlagValues.parseLong(flag, last.isEmpty() ? byDefault : last);
+            case "float", "float32" -> FlagValues.parseDouble(flag, last);
+            case "duration" -> FlagValues.parseDuration(flag, last);
+            case "urls" -> split(all).map(url -> FlagValues.parseUrl(flag, url)).toList();
+            case "stringArray", "namedCertKey" -> List.copyOf(all);
+            default -> isList() ? split(all).toList() : last;
+        };
+    }
+
+    private static Stream<String> split(List<String> values) {
+        return values.stream().flatMap(value -> Arrays.stream(value.split(","))).map(String::strip)
+                .filter(part -> !part.isEmpty());
     }
 
     /** Whether this value changes nothing. */
@@ -58,8 +92,8 @@ public record Flag(String section, String name, String type, String byDefault, S
             case "duration" -> {
                 try {
                     yield Long.toString(GoDuration.parse(value));
-                } catch (IllegalArgumentException wrong) {
-                    throw new InvalidFlagException("--" + name + ": " + wrong.getMessage());
+                } catch (IllegalArgumentException e) {
+                    throw new InvalidFlagException("--" + name + ": " + e.getMessage());
                 }
             }
             default -> withoutBrackets(value);
@@ -86,16 +120,22 @@ public record Flag(String section, String name, String type, String byDefault, S
         return (name.length() == 1 ? "  -" + name + ", --" : "      --") + name + (isSwitch() ? "" : " " + type);
     }
 
-    /** What the help says of it. */
-    String effect() {
-        String suffix = byDefault.isEmpty() || isSwitch() && byDefault.equals("false")
-                ? ""
-                : " (default " + byDefault + ")";
+    /** Returns the description, marked if the flag has no effect or accepts only some values. */
+    public String description() {
+        if (!target().equals(name)) {
+            return "[same as --" + target() + "] " + text;
+        }
         return switch (taken) {
-            case "used" -> text + suffix;
-            case "any" -> "[no effect] " + text + suffix;
-            case "-" -> "[default only] " + text + suffix;
-            default -> "[only " + String.join(" or ", Arrays.asList(taken.split(","))) + "] " + text + suffix;
+            case "used" -> text;
+            case "any" -> "[no effect] " + text;
+            case "-" -> "[default only] " + text;
+            default -> "[only " + String.join(" or ", Arrays.asList(taken.split(","))) + "] " + text;
         };
+    }
+
+    /** Returns the text of the help: the description and the default. */
+    String effect() {
+        boolean zero = byDefault.isEmpty() || (isSwitch() && byDefault.equals("false"));
+        return description() + (zero ? "" : " (default " + byDefault + ")");
     }
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -101,12 +102,27 @@ public final class FlagTable {
                 throw new InvalidFlagException((written.startsWith("-") ? "unknown flag: " : "unexpected argument: ")
                         + USER_INFO.matcher(written).replaceAll("://***@"));
             }
-            boolean next = i + 1 < arguments.length && (!flag.isSwitch() || Flags.truth(arguments[i + 1]) != null);
+            boolean next = i + 1 < arguments.length
+                    && (!flag.isSwitch() || FlagValues.parseBoolean(arguments[i + 1]) != null);
             if (value == null && !next && !flag.isSwitch()) {
                 throw new InvalidFlagException("flag needs an argument: --" + flag.name());
             }
             put(given, flag, value != null ? value : next ? arguments[++i] : "true");
         }
+        return new Flags(flags, given);
+    }
+
+    /**
+     * Creates flags from values by name without dashes.
+     *
+     * @throws InvalidFlagException for unsupported values
+     */
+    public Flags with(Map<String, List<String>> values) {
+        Map<String, List<String>> given = new HashMap<>();
+        values.forEach((name, list) -> {
+            Flag flag = Objects.requireNonNull(find("--" + name), name);
+            list.forEach(value -> put(given, flag, value));
+        });
         return new Flags(flags, given);
     }
 
@@ -148,7 +164,7 @@ public final class FlagTable {
         StringBuilder help = new StringBuilder(purpose).append("\n\nUsage:\n  ").append(program).append(" [flags]\n");
         String section = "";
         for (Flag flag : flags.values()) {
-            if (flag.section().equals(FORMER)) {
+            if (flag.isFormer()) {
                 continue;
             }
             if (!flag.section().equals(section)) {

@@ -1,6 +1,7 @@
 /**
- * The command line of every service: a table {@code flags.txt} with a line for each flag ({@link io.myriad.flags.FlagTable}), from which its help is made, and the values that were given
- * ({@link io.myriad.flags.Flags}). What the values mean is the services' own.
+ * The flags of a service: a table {@code flags.txt} with their names, types, defaults and help texts
+ * ({@link io.myriad.flags.FlagTable}), the values that were set ({@link io.myriad.flags.Flags}), and their validation
+ * ({@link io.myriad.flags.FlagValues}). The service starter publishes them as Spring properties.
  */
 @NullMarked
 package io.myriad.flags;

@@ -17,13 +17,12 @@ class FlagTableTest {
     @Test
     void hasDefaults() {
         Flags flags = TABLE.parse();
-        assertThat(flags.port("--port")).isEqualTo(80);
-        assertThat(flags.text("--name")).isEmpty();
-        assertThat(flags.file("--name")).isNull();
-        assertThat(flags.list("--hosts")).containsExactly("a", "b");
-        assertThat(flags.all("--issuer")).isEmpty();
-        assertThat(flags.duration("--patience")).isEqualTo(Duration.ofMinutes(1));
-        assertThat(flags.isOn("--secure")).isTrue();
+        assertThat(flags.values()).containsEntry("port", 80L);
+        assertThat(flags.values()).containsEntry("name", "");
+        assertThat(flags.values()).containsEntry("hosts", List.of("a", "b"));
+        assertThat(flags.values()).containsEntry("issuer", List.of());
+        assertThat(flags.values()).containsEntry("patience", Duration.ofMinutes(1));
+        assertThat(flags.values()).containsEntry("secure", true);
         assertThat(flags.isGiven("--port")).isFalse();
     }
 
@@ -32,28 +31,28 @@ class FlagTableTest {
             "--port=1 --name=n --storage-backend=etcd3 --profiling=false --lookup --storage_backend etcd3"})
     void takesEachWayToWriteAFlag(String line) {
         Flags flags = TABLE.parse(line.split(" "));
-        assertThat(flags.port("--port")).isEqualTo(1);
-        assertThat(flags.text("--name")).isEqualTo("n");
+        assertThat(flags.values()).containsEntry("port", 1L);
+        assertThat(flags.values()).containsEntry("name", "n");
     }
 
     @ParameterizedTest
     @CsvSource({"--secure,true", "--secure=T,true", "--secure=0,false", "--secure false,false",
             "--secure --port=1,true"})
     void aSwitchNeedsNoValue(String line, boolean on) {
-        assertThat(TABLE.parse(line.split(" ")).isOn("--secure")).isEqualTo(on);
+        assertThat(TABLE.parse(line.split(" ")).values()).containsEntry("secure", on);
     }
 
     @ParameterizedTest
     @CsvSource({"-v=4", "-v 4", "-v4", "--v=4"})
     void verbosity(String line) {
-        assertThat(TABLE.parse(line.split(" ")).integer("--v", 0, 10)).isEqualTo(4);
+        assertThat(TABLE.parse(line.split(" ")).values()).containsEntry("v", 4L);
     }
 
     @Test
     void listsAddUp() {
         Flags flags = TABLE.parse("--hosts=a,b", "--hosts", "c", "--issuer=x,y", "--issuer=z");
-        assertThat(flags.list("--hosts")).containsExactly("a", "b", "c");
-        assertThat(flags.all("--issuer")).containsExactly("x,y", "z");
+        assertThat(flags.values()).containsEntry("hosts", List.of("a", "b", "c"));
+        assertThat(flags.values()).containsEntry("issuer", List.of("x,y", "z"));
     }
 
     @ParameterizedTest
@@ -61,7 +60,7 @@ class FlagTableTest {
             --prot=1 | unknown flag: --prot
             one | unexpected argument: one
             --port | flag needs an argument: --port
-            --port=x | invalid value "x" for --port: a number from 0 to 65535 is expected
+            --port=x | invalid value "x" for --port: a whole number is expected
             --port=70000 | invalid value "70000" for --port: a number from 0 to 65535 is expected
             --patience=soon | invalid value "soon" for --patience: a duration like 10m or 1.5s is expected
             --patience=-1s | invalid value "-1s" for --patience: a duration like 10m or 1.5s is expected
@@ -70,27 +69,14 @@ class FlagTableTest {
             --lookup=false | --lookup=false is not supported: always done
             """)
     void namesWhatIsWrong(String argument, String message) {
-        assertThatThrownBy(() -> {
-            Flags flags = TABLE.parse(argument);
-            flags.port("--port");
-            flags.duration("--patience");
-            flags.isOn("--secure");
-        }).isInstanceOf(InvalidFlagException.class).hasMessage(message);
+        assertThatThrownBy(() -> FlagValues.requirePort("--port", (Long) TABLE.parse(argument).values().get("port")))
+                .isInstanceOf(InvalidFlagException.class).hasMessage(message);
     }
 
     @Test
     void variablesComeBeforeFlags() {
         List<String> variables = TABLE.variables("S_", Map.of("S_PORT", "1", "S_NAME", "", "S_FORMER_NAME", "n"));
         assertThat(variables).containsExactly("--port=1", "--former-name=n");
-    }
-
-    @Test
-    void knowsWhatNobodyHasAskedFor() {
-        Flags flags = TABLE.parse();
-        flags.port("--port");
-        flags.text("--name");
-        assertThat(flags.unread()).containsExactly("--hosts", "--issuer", "--patience", "--secure", "--v");
-        assertThatThrownBy(() -> flags.text("--lookup")).isInstanceOf(IllegalStateException.class);
     }
 
     @Test

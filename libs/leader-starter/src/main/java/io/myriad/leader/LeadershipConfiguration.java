@@ -1,5 +1,7 @@
 package io.myriad.leader;
 
+import java.util.Map;
+
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -32,7 +34,11 @@ public class LeadershipConfiguration {
 
     @Bean
     public InfoContributor leaderInfoContributor(LeaseContext context) {
-        return info -> info.withDetail("leaderElection", context.details());
+        return info -> {
+            Map<String, Object> election = context.details();
+            info.withDetail("role", Boolean.TRUE.equals(election.get("isLeader")) ? "leader" : "standby")
+                    .withDetail("leader", election.get("holderIdentity")).withDetail("leaderElection", election);
+        };
     }
 
     /** Always up, because a standby is healthy too. */

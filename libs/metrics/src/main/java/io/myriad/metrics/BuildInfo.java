@@ -1,6 +1,11 @@
 package io.myriad.metrics;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Properties;
 
 /**
  * What was built, as every component tells it in a metric and the API server in {@code /version}.
@@ -19,13 +24,30 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
 
     private static final String DIRTY = "-dirty";
 
-    /** Of this process. The script {@code ./myriad} knows the commit; of other builds nothing is said, as Go's tools do. */
+    /** Returns Myriad's version, from the manifest of this jar. */
+    public static String myriadVersion() {
+        return Objects.requireNonNullElse(BuildInfo.class.getPackage().getImplementationVersion(), "unknown");
+    }
+
+    /** Returns the build of this process. {@code ./myriad} passes the commit as a system property; jars contain it. */
     public static BuildInfo read() {
-        String commit = System.getProperty("myriad.commit", "");
+        String commit = Objects.requireNonNullElseGet(System.getProperty("myriad.commit"), BuildInfo::packagedCommit);
         boolean dirty = commit.endsWith(DIRTY);
         return new BuildInfo(dirty ? commit.substring(0, commit.length() - DIRTY.length()) : commit, dirty,
                 System.getProperty("myriad.built", "1970-01-01T00:00:00Z"), "java " + Runtime.version().feature(),
                 platform(System.getProperty("os.name"), System.getProperty("os.arch")));
+    }
+
+    private static String packagedCommit() {
+        Properties git = new Properties();
+        try (InputStream in = BuildInfo.class.getResourceAsStream("/git.properties")) {
+            if (in != null) {
+                git.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return git.getProperty("git.commit.id", "") + (Boolean.parseBoolean(git.getProperty("git.dirty")) ? DIRTY : "");
     }
 
     static String platform(String system, String architecture) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -20,9 +21,10 @@ import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.files.TextFile;
-import io.myriad.flags.Flags;
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.scheduler.core.Profile;
+import io.myriad.scheduler.properties.LeaderElectionProperties;
 
 /** A file with a {@code KubeSchedulerConfiguration}. */
 public final class ConfigurationFile {
@@ -161,36 +163,46 @@ public final class ConfigurationFile {
         return file.isEmpty() ? null : Path.of(file);
     }
 
-    /** How replicas elect a leader. Flags that are given go before what the file says. */
-    public LeaderElection election(Flags flags) {
+    /**
+     * Returns the settings of leader election. Properties that were set explicitly override the file.
+     *
+     * @param isGiven whether a flag was set explicitly
+     */
+    public LeaderElection election(LeaderElectionProperties flags, Predicate<String> isGiven) {
         JsonNode given = document.path("leaderElection");
-        boolean elects = flags.isGiven("--leader-elect")
-                ? flags.isOn("--leader-elect")
+        boolean elects = isGiven.test("--leader-elect")
+                ? flags.leaderElect()
                 : given.path("leaderElect").asBoolean(true);
         String lock = given.path("resourceLock").asString("leases");
         if (elects && !lock.equals("leases")) {
             throw new InvalidFlagException("--config: leaderElection.resourceLock: Invalid value: \"" + lock
                     + "\": resourceLock value must be \"leases\"");
         }
-        Duration lease = duration(flags, "--leader-elect-lease-duration", given, "leaseDuration");
-        Duration renew = duration(flags, "--leader-elect-renew-deadline", given, "renewDeadline");
-        Duration retry = duration(flags, "--leader-elect-retry-period", given, "retryPeriod");
+        Duration lease = duration(flags.leaderElectLeaseDuration(), isGiven.test("--leader-elect-lease-duration"),
+                given, "leaseDuration");
+        Duration renew = duration(flags.leaderElectRenewDeadline(), isGiven.test("--leader-elect-renew-deadline"),
+                given, "renewDeadline");
+        Duration retry = duration(flags.leaderElectRetryPeriod(), isGiven.test("--leader-elect-retry-period"), given,
+                "retryPeriod");
         if (elects && (lease.compareTo(renew) <= 0 || renew.toMillis() * 10 <= retry.toMillis() * 12)) {
             throw new InvalidFlagException("--config: leaderElection: leaseDuration must be longer than renewDeadline, "
                     + "and that longer than 1.2 times retryPeriod");
         }
         return new LeaderElection(elects,
-                text(flags, "--leader-elect-resource-namespace", given, "resourceNamespace"),
-                text(flags, "--leader-elect-resource-name", given, "resourceName"), lease, renew, retry);
+                text(flags.leaderElectResourceNamespace(), isGiven.test("--leader-elect-resource-namespace"), given,
+                        "resourceNamespace"),
+                text(flags.leaderElectResourceName(), isGiven.test("--leader-elect-resource-name"), given,
+                        "resourceName"),
+                lease, renew, retry);
     }
 
-    private static Duration duration(Flags flags, String flag, JsonNode given, String field) {
-        return flags.isGiven(flag) || !given.has(field)
-                ? flags.duration(flag)
-                : Flags.duration("leaderElection." + field, given.path(field).asString(""));
+    private static Duration duration(Duration property, boolean explicit, JsonNode given, String field) {
+        return explicit || !given.has(field)
+                ? property
+                : FlagValues.parseDuration("leaderElection." + field, given.path(field).asString(""));
     }
 
-    private static String text(Flags flags, String flag, JsonNode given, String field) {
-        return flags.isGiven(flag) || !given.has(field) ? flags.text(flag) : given.path(field).asString("");
+    private static String text(String property, boolean explicit, JsonNode given, String field) {
+        return explicit || !given.has(field) ? property : given.path(field).asString("");
     }
 }

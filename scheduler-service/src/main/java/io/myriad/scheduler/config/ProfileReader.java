@@ -16,7 +16,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.value.Names;
-import io.myriad.flags.Flags;
+import io.myriad.flags.FlagValues;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.core.Profile;
 import io.myriad.scheduler.core.Shape;
@@ -268,7 +268,9 @@ final class ProfileReader {
 
     private long millis(String plugin, String field, long fallback) {
         JsonNode given = arguments(plugin).path(field);
-        return given.isMissingNode() ? fallback : Flags.duration(at(plugin, field), given.asString("")).toMillis();
+        return given.isMissingNode()
+                ? fallback
+                : FlagValues.parseDuration(at(plugin, field), given.asString("")).toMillis();
     }
 
     private Profile.Volumes volumes() {

@@ -22,6 +22,7 @@ import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.StorageCapacity;
 import io.myriad.scheduler.model.Workload;
+import io.myriad.scheduler.queue.QueueSnapshot;
 
 /** What the loop is told, in the order it happened. */
 public sealed interface Input {
@@ -115,4 +116,7 @@ public sealed interface Input {
             FAILED
         }
     }
+
+    /** A request for a snapshot of the scheduling queue. */
+    record Inspect(CompletableFuture<QueueSnapshot> snapshot) implements Input {}
 }

@@ -157,6 +157,7 @@ public final class SchedulingLoop {
     private void apply(Input input, long nowMillis) {
         switch (input) {
             case Input.PodSeen seen -> podSeen(seen, nowMillis);
+            case Input.Inspect request -> request.snapshot().complete(queue.snapshot());
             case Input.NodeSeen seen -> nodeSeen(seen, nowMillis);
             case Input.NamespaceSeen seen -> cluster.setNamespace(seen.name(), seen.labels());
             case Input.ServiceSeen seen -> cluster.setService(seen.namespace(), seen.name(), seen.selector());

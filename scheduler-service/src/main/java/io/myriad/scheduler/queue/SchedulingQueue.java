@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -309,5 +311,20 @@ public final class SchedulingQueue {
     public @Nullable Pod get(String uid) {
         QueuedPod queued = known.get(uid);
         return queued == null ? null : queued.pod();
+    }
+
+    /** Describes the queue for operators. Takes time linear in the number of pods. */
+    public QueueSnapshot snapshot() {
+        PriorityQueue<QueuedPod> first = new PriorityQueue<>(BY_PRIORITY.reversed());
+        for (QueuedPod queued : known.values()) {
+            if (queued.place != QueuedPod.Place.NOWHERE && first.add(queued) && first.size() > QueueSnapshot.MAX_PODS) {
+                first.remove();
+            }
+        }
+        return new QueueSnapshot(active(), backoff(), unschedulable(), gated(), first.stream().sorted(BY_PRIORITY)
+                .map(queued -> new QueueSnapshot.PendingPod(queued.pod().namespace(), queued.pod().name(),
+                        queued.pod().priority(), queued.place.name().toLowerCase(Locale.ROOT), queued.attempts(),
+                        queued.rejectedBy.stream().map(Plugin::label).toList()))
+                .toList());
     }
 }

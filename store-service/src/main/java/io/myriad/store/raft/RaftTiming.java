@@ -2,7 +2,6 @@ package io.myriad.store.raft;
 
 import java.util.concurrent.TimeUnit;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -16,7 +15,6 @@ public record RaftTiming(int electionMillis, int heartbeatMillis) {
     /** etcd's defaults. */
     public static final RaftTiming STANDARD = new RaftTiming(1000, 100);
 
-    private static final int MAX_ELECTION_MILLIS = 50_000;
     private static final int REQUEST_MILLIS = 5000;
 
     /** Returns the request timeout. As in etcd, it is 5 s plus two election timeouts. */
@@ -25,15 +23,12 @@ public record RaftTiming(int electionMillis, int heartbeatMillis) {
     }
 
     /**
-     * Reads the flags, with etcd's validation and error text. Unlike etcd, a short election timeout also shortens the
-     * default heartbeat interval.
+     * Validates the timing that flags set.
+     *
+     * @param explicit whether the heartbeat interval was set; the default is shortened to fit the election timeout
      */
-    static RaftTiming of(Flags flags) {
-        int election = flags.integer("--election-timeout", 10, MAX_ELECTION_MILLIS);
-        int heartbeat = flags.integer("--heartbeat-interval", 1, MAX_ELECTION_MILLIS);
-        if (!flags.isGiven("--heartbeat-interval")) {
-            heartbeat = Math.min(heartbeat, election / 5);
-        }
+    public static RaftTiming of(int election, int heartbeatInterval, boolean explicit) {
+        int heartbeat = explicit ? heartbeatInterval : Math.min(heartbeatInterval, election / 5);
         if (5 * heartbeat > election) {
             throw new InvalidFlagException("--election-timeout[" + election
                     + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -34,10 +33,9 @@ public final class DeviceAccessHooks implements WriteHooks {
     private static final List<String> IDENTITY = List.of("driver", "pool", "device", "shareID");
 
     private final ObjectLookup lookup;
-    private final Supplier<Authorizer> authorizer;
+    private final Authorizer authorizer;
 
-    /** @param authorizer supplied lazily, because it reads roles through the registry */
-    public DeviceAccessHooks(ObjectLookup lookup, Supplier<Authorizer> authorizer) {
+    public DeviceAccessHooks(ObjectLookup lookup, Authorizer authorizer) {
         this.lookup = lookup;
         this.authorizer = authorizer;
     }
@@ -132,7 +130,7 @@ public final class DeviceAccessHooks implements WriteHooks {
         Authorizer.Attributes right = new Authorizer.Attributes(request.user(), verb, namespace, "resource.k8s.io",
                 "v1",
                 "resourceclaims", subresource, name, "", "");
-        Authorizer.Decision decision = authorizer.get().authorize(right);
+        Authorizer.Decision decision = authorizer.authorize(right);
         return decision.allowed() ? null : right.forbidden(decision.reason());
     }
 

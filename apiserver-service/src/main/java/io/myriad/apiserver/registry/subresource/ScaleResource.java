@@ -30,7 +30,6 @@ import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ScalePaths;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.Updater;
-import io.myriad.apiserver.registry.WriteHooks;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.registry.Writes;
 import io.myriad.apiserver.storage.CachedObject;
@@ -68,7 +67,7 @@ public final class ScaleResource implements ObjectPart {
         Resource of = parent.resource();
         Resource described = new Resource(of.name(), KIND, "", List.of(), List.of(), of.namespaced(), of.level(),
                 Set.of(), type, null, List.of());
-        this.scale = new ServedResource(described, STRATEGY, parent.storage(), parent.form(), WriteHooks.NONE, null);
+        this.scale = new ServedResource(described, STRATEGY, parent.storage(), parent.form(), null);
     }
 
     @Override

@@ -42,7 +42,7 @@ class DeviceAccessHooksTest {
         };
         WriteRequest request = new WriteRequest(driver, "update", "x", "claim", "status", "test", false,
                 FieldValidation.IGNORE, warning -> {});
-        return new DeviceAccessHooks(new KnownObjects(), () -> authorizer).check(claim(after), claim(before), request)
+        return new DeviceAccessHooks(new KnownObjects(), authorizer).check(claim(after), claim(before), request)
                 .stream().map(FieldError::field).toList();
     }
 

@@ -7,8 +7,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
-
 /**
  * Where a component finds the API.
  *
@@ -16,11 +14,6 @@ import io.myriad.flags.Flags;
  * @param servers API servers to use instead of the kubeconfig's
  */
 public record ClientConnection(@Nullable Path kubeconfig, List<URI> servers) {
-    /** As the flags say it. */
-    public static ClientConnection of(Flags flags) {
-        return new ClientConnection(flags.file("--kubeconfig"), flags.urls("--servers"));
-    }
-
     /**
      * What the kubeconfig or the pod says.
      *

@@ -2,7 +2,6 @@ package io.myriad.control.election;
 
 import java.time.Duration;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -21,21 +20,14 @@ public record LeaderElection(boolean enabled, String namespace, String name, Dur
     private static final String RENEW = "--leader-elect-renew-deadline";
     private static final String RETRY = "--leader-elect-retry-period";
 
-    /** As the flags say it. */
-    public static LeaderElection of(Flags flags) {
-        LeaderElection election = new LeaderElection(flags.isOn("--leader-elect"),
-                flags.text("--leader-elect-resource-namespace"), flags.text("--leader-elect-resource-name"),
-                flags.duration(LEASE), flags.duration(RENEW), flags.duration(RETRY));
-        if (!election.enabled) {
-            return election;
-        }
-        if (election.leaseDuration.compareTo(election.renewDeadline) <= 0) {
+    /** @throws InvalidFlagException if the election is enabled and its durations do not fit together */
+    public LeaderElection {
+        if (enabled && leaseDuration.compareTo(renewDeadline) <= 0) {
             throw new InvalidFlagException(LEASE + " must be longer than " + RENEW);
         }
-        if (election.renewDeadline.toMillis() * 10 <= election.retryPeriod.toMillis() * 12) {
+        if (enabled && renewDeadline.toMillis() * 10 <= retryPeriod.toMillis() * 12) {
             throw new InvalidFlagException(RENEW + " must be longer than 1.2 times " + RETRY);
         }
-        return election;
     }
 
     /**

@@ -6,8 +6,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
-
 /**
  * Where and how a component serves.
  *
@@ -30,12 +28,5 @@ public record Serving(String address, int port, @Nullable Path certificate, @Nul
     public Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
             @Nullable Path clientAuthorities) {
         this(address, port, certificate, key, clientAuthorities, Map::of);
-    }
-
-    /** As the flags say it. */
-    public static Serving of(Flags flags) {
-        flags.requireBoth("--tls-cert-file", "--tls-private-key-file");
-        return new Serving(flags.text("--bind-address"), flags.port("--secure-port"), flags.file("--tls-cert-file"),
-                flags.file("--tls-private-key-file"), flags.file("--client-ca-file"), flags::shown);
     }
 }

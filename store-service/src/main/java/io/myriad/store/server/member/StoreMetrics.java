@@ -1,6 +1,5 @@
 package io.myriad.store.server.member;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -39,7 +38,6 @@ public final class StoreMetrics {
                 IntStream.range(0, FSYNC_BUCKETS).mapToObj(i -> Duration.ofMillis(1L << i)).toArray(Duration[]::new))
                 .register(registry);
         this.calls = new GrpcMetrics(registry);
-        gauge("process_start_time_seconds", () -> ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
         for (HeapShare share : HeapShare.values()) {
             gauge("myriad_heap_share_bytes", share::bytes, "share", share.label());
         }

@@ -1,7 +1,5 @@
 package io.myriad.store.server.options;
 
-import io.myriad.flags.Flags;
-
 /**
  * Limits for clients of a member.
  *
@@ -27,15 +25,6 @@ public record ClientLimits(int maxConnections, int maxCalls, int maxResets, long
     /** The limits of a store, with etcd's keep-alive. API servers keep a few connections; what is counted here is a defence, not a size. */
     public static ClientLimits standard() {
         return new ClientLimits(20_000, 10_000, 20_000, 10_000, 90_000, 5_000, 7_200_000, 20_000);
-    }
-
-    /** As the flags say it. */
-    public static ClientLimits of(Flags flags) {
-        long calls = flags.number("--max-concurrent-streams", 1, (1L << 32) - 1);
-        return standard().withCalls((int) Math.min(calls, Integer.MAX_VALUE)).withKeepAlive(
-                flags.duration("--grpc-keepalive-min-time").toMillis(),
-                flags.duration("--grpc-keepalive-interval").toMillis(),
-                flags.duration("--grpc-keepalive-timeout").toMillis());
     }
 
     /** The same with another number of concurrent calls. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -17,33 +17,30 @@ public record CompactionOptions(@Nullable AutoCompaction automatic, CompactionPa
     private static final String MODE = "--auto-compaction-mode";
     private static final String RETENTION = "--auto-compaction-retention";
 
-    static CompactionOptions of(Flags flags) {
-        return new CompactionOptions(automatic(flags), pace(flags));
+    /** Interprets the values of the flags, in which a batch limit or sleep interval of 0 means the default. */
+    public static CompactionOptions of(String mode, String retention, int batchLimit, Duration sleepInterval) {
+        CompactionPace standard = CompactionPace.STANDARD;
+        return new CompactionOptions(automatic(mode, retention),
+                new CompactionPace(batchLimit == 0 ? standard.batchVersions() : batchLimit,
+                        sleepInterval.isZero() ? standard.restNanos() : sleepInterval.toNanos()));
     }
 
-    private static @Nullable AutoCompaction automatic(Flags flags) {
-        String mode = flags.text(MODE);
-        String retention = flags.text(RETENTION);
+    private static @Nullable AutoCompaction automatic(String mode, String retention) {
         if (!mode.equals("periodic") && !mode.equals("revision")) {
             throw InvalidFlagException.expecting(MODE, mode, "periodic or revision");
         }
         boolean isNumber = retention.chars().allMatch(Character::isDigit);
-        if (isNumber && (retention.isEmpty() || Long.parseLong(retention) == 0)) {
+        if (isNumber && (retention.isEmpty() || FlagValues.parseLong(RETENTION, retention) == 0)) {
             return null;
         }
         if (mode.equals("revision")) {
-            return new AutoCompaction.Revisions(flags.number(RETENTION, 1, Long.MAX_VALUE));
+            long revisions = FlagValues.parseLong(RETENTION, retention);
+            FlagValues.requireAtLeast(RETENTION, revisions, 1);
+            return new AutoCompaction.Revisions(revisions);
         }
         return new AutoCompaction.Periodic(
-                isNumber ? Duration.ofHours(Long.parseLong(retention)) : flags.duration(RETENTION));
-    }
-
-    /** For both 0 is the default. */
-    private static CompactionPace pace(Flags flags) {
-        CompactionPace standard = CompactionPace.STANDARD;
-        int versions = flags.integer("--compaction-batch-limit", 0, Integer.MAX_VALUE);
-        long restNanos = flags.duration("--compaction-sleep-interval").toNanos();
-        return new CompactionPace(versions == 0 ? standard.batchVersions() : versions,
-                restNanos == 0 ? standard.restNanos() : restNanos);
+                isNumber
+                        ? Duration.ofHours(Long.parseLong(retention))
+                        : FlagValues.parseDuration(RETENTION, retention));
     }
 }

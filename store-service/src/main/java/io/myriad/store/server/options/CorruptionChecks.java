@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -19,9 +18,7 @@ public record CorruptionChecks(boolean initial, @Nullable Duration interval, @Nu
     /** As etcd without flags. */
     public static final CorruptionChecks NONE = new CorruptionChecks(false, null, null);
 
-    static CorruptionChecks of(Flags flags, FeatureGates gates) {
-        Duration interval = flags.duration("--corrupt-check-time");
-        Duration compaction = flags.duration("--compact-hash-check-time");
+    public static CorruptionChecks of(FeatureGates gates, Duration interval, Duration compaction) {
         if (compaction.isZero()) {
             throw new InvalidFlagException("--compact-hash-check-time must be >0 (set to 0s)");
         }

@@ -3,7 +3,7 @@ package io.myriad.store.server.options;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.myriad.flags.Flags;
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -64,7 +64,7 @@ public record FeatureGates(Map<String, Boolean> on) {
         }
         String name = gate.substring(0, separator).trim();
         String text = gate.substring(separator + 1).trim();
-        Boolean isOn = Flags.truth(text);
+        Boolean isOn = FlagValues.parseBoolean(text);
         if (isOn == null) {
             throw new InvalidFlagException(wrong + "invalid value of " + name + "=" + text
                     + ", err: strconv.ParseBool: parsing \"" + text + "\": invalid syntax");

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param endFirst whether the end of a lease is still taken when so much waits that other writes are refused
  */
 public record LeaseOptions(long checkpointNanos, boolean endFirst) {
-    static LeaseOptions of(FeatureGates gates, Duration checkpointInterval) {
+    public static LeaseOptions of(FeatureGates gates, Duration checkpointInterval) {
         return new LeaseOptions(gates.isOn("LeaseCheckpoint") ? checkpointInterval.toNanos() : 0,
                 gates.isOn("PriorityRequest"));
     }

@@ -2,7 +2,6 @@ package io.myriad.store.server.options;
 
 import java.time.Duration;
 
-import io.myriad.flags.Flags;
 import io.myriad.store.raft.ReplicationOptions;
 
 /**
@@ -21,21 +20,4 @@ import io.myriad.store.raft.ReplicationOptions;
  */
 public record MemberOptions(ReplicationOptions raft, ReconfigurationOptions reconfiguration, RequestLimits requests,
         SpaceOptions space, CompactionOptions compaction, LeaseOptions leases, TokenSettings tokens,
-        boolean clientCertificates, CorruptionChecks corruptionChecks, Duration progressInterval) {
-    private static final Duration SHORTEST_PROGRESS_INTERVAL = Duration.ofMillis(100);
-
-    /**
-     * As the flags say it.
-     *
-     * @param leaseCheckpointInterval after how long it is written down what leases have left, if a gate asks for that
-     */
-    public static MemberOptions of(Flags flags, FeatureGates gates, Duration leaseCheckpointInterval,
-            boolean clientCertificates) {
-        Duration progress = flags.duration("--watch-progress-notify-interval");
-        return new MemberOptions(ReplicationOptions.of(flags), ReconfigurationOptions.of(flags),
-                RequestLimits.of(flags),
-                SpaceOptions.of(flags), CompactionOptions.of(flags), LeaseOptions.of(gates, leaseCheckpointInterval),
-                TokenSettings.of(flags), clientCertificates, CorruptionChecks.of(flags, gates),
-                progress.compareTo(SHORTEST_PROGRESS_INTERVAL) < 0 ? SHORTEST_PROGRESS_INTERVAL : progress);
-    }
-}
+        boolean clientCertificates, CorruptionChecks corruptionChecks, Duration progressInterval) {}

@@ -1,7 +1,5 @@
 package io.myriad.store.server.options;
 
-import io.myriad.flags.Flags;
-
 /**
  * How much may be stored.
  *
@@ -12,11 +10,9 @@ import io.myriad.flags.Flags;
 public record SpaceOptions(long quotaBytes, long valueCacheBytes, long defragmentationBytesPerSecond) {
     private static final long STANDARD_QUOTA_BYTES = 100L << 30;
 
-    /** As with etcd, a quota of 0 is the default and a negative one no limit; the default itself is what this store is made for. */
-    static SpaceOptions of(Flags flags) {
-        long quota = flags.number("--quota-backend-bytes", Long.MIN_VALUE, Long.MAX_VALUE);
-        long cache = flags.number("--value-cache-bytes", 0, Long.MAX_VALUE);
+    /** Interprets the values of the flags, in which 0 means the default quota and an unlimited cache. */
+    public static SpaceOptions of(long quota, long cache, long defragmentationRate) {
         return new SpaceOptions(quota == 0 ? STANDARD_QUOTA_BYTES : quota, cache == 0 ? Long.MAX_VALUE : cache,
-                flags.number("--defragmentation-rate", 0, Long.MAX_VALUE));
+                defragmentationRate);
     }
 }

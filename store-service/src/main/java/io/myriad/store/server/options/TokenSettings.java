@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.flags.Flags;
+import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
 /** The type of auth tokens, as set by {@code --auth-token}. */
@@ -41,9 +41,9 @@ public sealed interface TokenSettings {
             long ttlMillis) implements TokenSettings {}
 
     /** As the flags say it. */
-    static TokenSettings of(Flags flags) {
-        long ttlMillis = TimeUnit.SECONDS.toMillis(flags.number("--auth-token-ttl", 1, Integer.MAX_VALUE));
-        String[] parts = flags.text(FLAG).split(",");
+    static TokenSettings of(String token, int ttlSeconds) {
+        long ttlMillis = TimeUnit.SECONDS.toMillis(ttlSeconds);
+        String[] parts = token.split(",");
         if (parts[0].equals("simple") && parts.length == 1) {
             return new Simple(ttlMillis);
         }
@@ -72,6 +72,6 @@ public sealed interface TokenSettings {
         }
         return new Jwt(method, publicKey == null ? null : Path.of(publicKey),
                 privateKey == null ? null : Path.of(privateKey),
-                Flags.duration("ttl of " + FLAG, given.getOrDefault("ttl", "5m")).toMillis());
+                FlagValues.parseDuration("ttl of " + FLAG, given.getOrDefault("ttl", "5m")).toMillis());
     }
 }

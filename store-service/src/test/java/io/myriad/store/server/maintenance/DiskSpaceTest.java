@@ -1,7 +1,6 @@
 package io.myriad.store.server.maintenance;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,8 +10,7 @@ import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.flags.FlagTable;
-import io.myriad.store.StoreApplication;
+import io.myriad.store.TestOptions;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RequestOp;
@@ -20,7 +18,6 @@ import io.myriad.store.api.TxnRequest;
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.member.StoreMember;
-import io.myriad.store.server.options.FeatureGates;
 import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.state.Caller;
 import io.myriad.store.state.Command;
@@ -56,9 +53,7 @@ class DiskSpaceTest {
         List<Member> members = List.of(Member.initial("s", List.of("http://127.0.0.1:2380"), ""));
         Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), members,
                 Membership.UNKNOWN, List.of(), directory, usable::get);
-        MemberOptions options = MemberOptions.of(
-                FlagTable.of(StoreApplication.class, "store", "").parse("--quota-backend-bytes=-1"),
-                FeatureGates.of(""), Duration.ZERO, false);
+        MemberOptions options = TestOptions.member("--quota-backend-bytes=-1");
         return new StoreMember(bootstrap, options, null, null, nanos -> {});
     }
 

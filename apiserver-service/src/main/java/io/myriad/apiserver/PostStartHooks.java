@@ -1,0 +1,107 @@
+package io.myriad.apiserver;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.aggregation.Aggregator;
+import io.myriad.apiserver.aggregation.LocalApiServices;
+import io.myriad.apiserver.allocation.AddressRange;
+import io.myriad.apiserver.authorization.RbacAuthorizer;
+import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.custom.CustomResources;
+import io.myriad.apiserver.custom.DefinedVersions;
+import io.myriad.apiserver.flowcontrol.ConfigurationFollower;
+import io.myriad.apiserver.flowcontrol.DefaultObjects;
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.registry.RegistryWriter;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.certificates.Reloaded;
+
+/** The steps between listening and readiness, and the server's own controllers that they start. */
+@Component
+final class PostStartHooks implements AutoCloseable {
+    private final ApiserverOptions options;
+    private final ResourceCatalog catalog;
+    private final ObjectLookup lookup;
+    private final RegistryWriter writer;
+    private final @Nullable RbacAuthorizer rbac;
+    private final CustomResources customResources;
+    private final @Nullable Aggregator aggregator;
+    private final FlowControl flows;
+    private final InstantSource clock;
+    private final StartupRetry retry;
+    private final RunningParts controllers = new RunningParts();
+
+    PostStartHooks(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, RegistryWriter writer,
+            @Nullable RbacAuthorizer rbac, CustomResources customResources, @Nullable Aggregator aggregator,
+            FlowControl flows, InstantSource clock) {
+        this.options = options;
+        this.catalog = catalog;
+        this.lookup = lookup;
+        this.writer = writer;
+        this.rbac = rbac;
+        this.customResources = customResources;
+        this.aggregator = aggregator;
+        this.flows = flows;
+        this.clock = clock;
+        this.retry = new StartupRetry(options.store().initializationTimeout());
+    }
+
+    /** Syncs the caches that decide about requests, and creates the bootstrap objects. */
+    Bootstrap beforeReady(int port) throws IOException {
+        List<AddressRange> ranges = options.services().ranges();
+        Bootstrap objects = new Bootstrap(lookup, writer,
+                new Bootstrap.Settings(ranges.getFirst().address(1), ranges.stream().map(AddressRange::cidr).toList(),
+                        port,
+                        ClientTrust.of(options.authentication()), options.api().bootstrapObjectsFile()),
+                clock);
+        try {
+            if (rbac != null) {
+                retry.await(rbac.start(), "roles and bindings");
+            }
+            retry.await(customResources.start(), "definitions of custom resources");
+            retry.retry(objects::run, objects::progress);
+        } catch (IllegalStateException | StatusException e) {
+            throw new IllegalStateException("failed to start with the store: " + e.getMessage(), e);
+        }
+        followFlowSchemas();
+        return objects;
+    }
+
+    private void followFlowSchemas() {
+        ServedResource schemas = catalog.state().served(ConfigurationFollower.SCHEMAS);
+        ServedResource levels = catalog.state().served(ConfigurationFollower.LEVELS);
+        if (schemas == null || levels == null) {
+            return;
+        }
+        controllers.add(new DefaultObjects(lookup, writer)).start();
+        if (options.serving().priorityAndFairness()) {
+            retry.await(controllers
+                    .add(new ConfigurationFollower(flows, schemas.storage(), levels.storage(), lookup, writer, clock))
+                    .start(), "flow schemas");
+        }
+    }
+
+    /** Starts the controllers that readiness does not depend on. */
+    void afterReady(Bootstrap objects) throws IOException {
+        ServedResource served = catalog.state().served(Aggregator.API_SERVICES);
+        if (aggregator != null && served != null) {
+            aggregator.start();
+            controllers.add(new LocalApiServices(new DefinedVersions(catalog), served.storage(), lookup, writer))
+                    .start();
+        }
+        controllers.add(objects.follow(Reloaded.INTERVAL));
+    }
+
+    @Override
+    public void close() {
+        controllers.close();
+    }
+}

@@ -1,0 +1,157 @@
+package io.myriad.apiserver;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import javax.net.ssl.KeyManager;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.apiserver.admission.AdmissionChain;
+import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
+import io.myriad.apiserver.admission.plugin.AdmissionSettings;
+import io.myriad.apiserver.admission.plugin.PluginChoice;
+import io.myriad.apiserver.admission.webhook.WebhookClient;
+import io.myriad.apiserver.aggregation.Aggregator;
+import io.myriad.apiserver.aggregation.ExtensionReader;
+import io.myriad.apiserver.aggregation.ExtensionServers;
+import io.myriad.apiserver.allocation.AddressObjects;
+import io.myriad.apiserver.allocation.PortBitmap;
+import io.myriad.apiserver.allocation.ServiceAllocation;
+import io.myriad.apiserver.authorization.AuthorizerChain;
+import io.myriad.apiserver.authorization.RbacAuthorizer;
+import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.client.TlsContexts;
+import io.myriad.apiserver.custom.ConversionWebhook;
+import io.myriad.apiserver.custom.CustomResources;
+import io.myriad.apiserver.custom.DefinitionHooks;
+import io.myriad.apiserver.custom.InstanceCleanup;
+import io.myriad.apiserver.proxy.BackendClient;
+import io.myriad.apiserver.registry.CatalogObjects;
+import io.myriad.apiserver.registry.ManifestReader;
+import io.myriad.apiserver.registry.Registry;
+import io.myriad.apiserver.registry.RegistryWriter;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.registry.SchemaOwnership;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.registry.WriteHooks;
+import io.myriad.apiserver.registry.hooks.DeviceAccessHooks;
+import io.myriad.apiserver.registry.hooks.NamespaceHooks;
+import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.cel.CelEngine;
+import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.SingleKeyManager;
+
+/** Wires admission, the registry, and the controllers for custom resources and extension API servers. */
+@Configuration(proxyBeanMethods = false)
+final class RegistryConfiguration {
+    private final ApiserverOptions options;
+    private final ResourceCatalog catalog;
+    private final ObjectLookup lookup;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final MeterRegistry metrics;
+
+    RegistryConfiguration(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, InstantSource clock,
+            RandomGenerator random, MeterRegistry metrics) {
+        this.options = options;
+        this.catalog = catalog;
+        this.lookup = lookup;
+        this.clock = clock;
+        this.random = random;
+        this.metrics = metrics;
+    }
+
+    @Bean
+    ServiceAddresses serviceAddresses() {
+        return new ServiceAddresses(lookup, random);
+    }
+
+    @Bean
+    WebhookClient webhookClient(ServiceAddresses addresses) {
+        WebhookClient webhooks = new WebhookClient(addresses);
+        webhooks.bindTo(metrics);
+        return webhooks;
+    }
+
+    @Bean
+    AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks)
+            throws IOException {
+        ApiserverOptions.Admission given = options.admission();
+        PluginChoice plugins = new PluginChoice(given.enabled(), given.disabled(),
+                new PluginChoice.PodSettings(given.privileged(), given.notReadySeconds(), given.unreachableSeconds()),
+                given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
+        return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
+                random,
+                rbac, authorizer, webhooks, metrics);
+    }
+
+    private AdmissionPlugins.Source admissionSource(GroupVersionResource name) {
+        ServedResource served = catalog.state().served(name);
+        if (served == null) {
+            throw new IllegalArgumentException("admission requires " + name);
+        }
+        return new AdmissionPlugins.Source(served.storage(), served.form()::decode,
+                served.form()::encodeWithoutVersion, new ManifestReader(served));
+    }
+
+    /** The allocation of cluster IPs creates IPAddress objects, through a registry without hooks. */
+    @Bean
+    Registry registry(AdmissionChain admission, AuthorizerChain authorizer, Stores stores) {
+        Registry plain = new Registry(admission, new SchemaOwnership(catalog::state, clock), authorizer, clock, random);
+        ApiserverOptions.Services services = options.services();
+        WriteHooks allocation = new ServiceAllocation(
+                new AddressObjects(services.ranges(), lookup, new RegistryWriter(catalog::state, plain), random),
+                new PortBitmap(stores.main(), options.store().prefix() + "/ranges/servicenodeports",
+                        services.firstNodePort(), services.lastNodePort(), random));
+        WriteHooks devices = new DeviceAccessHooks(lookup, authorizer);
+        return plain
+                .withHooks(Map.of("services", allocation, "namespaces", new NamespaceHooks(), "resourceclaims", devices,
+                        "resourceclaimtemplates", devices, "customresourcedefinitions", new DefinitionHooks(clock)));
+    }
+
+    @Bean
+    RegistryWriter writer(Registry registry) {
+        return new RegistryWriter(catalog::state, registry);
+    }
+
+    @Bean
+    CustomResources customResources(Storages storages, Registry registry, RegistryWriter writer, CelEngine rules,
+            WebhookClient webhooks) {
+        return new CustomResources(catalog, storages, writer, rules, new InstanceCleanup(registry, writer), clock,
+                new ConversionWebhook.Dependencies(webhooks, random, metrics));
+    }
+
+    @Bean
+    BackendClient backendClient() {
+        return new BackendClient();
+    }
+
+    @Bean
+    ExtensionServers extensionServers(ServiceAddresses addresses, BackendClient backends)
+            throws IOException, GeneralSecurityException {
+        ApiserverOptions.Aggregation given = options.aggregation();
+        KeyManager credential = given.certificate() == null || given.key() == null
+                ? null
+                : SingleKeyManager.of(CredentialChain.read(given.certificate(), given.key()));
+        return new ExtensionServers(addresses, new TlsContexts(credential), backends);
+    }
+
+    /** Null if {@code --runtime-config} disables APIServices. */
+    @Bean
+    @Nullable
+    Aggregator aggregator(RegistryWriter writer, ExtensionServers servers) {
+        ServedResource apiServices = catalog.state().served(Aggregator.API_SERVICES);
+        return apiServices == null
+                ? null
+                : new Aggregator(apiServices.storage(), lookup, writer, new ExtensionReader(servers),
+                        options.aggregation().simulatedMetrics(), clock, metrics);
+    }
+}

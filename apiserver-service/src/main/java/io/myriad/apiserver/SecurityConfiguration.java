@@ -1,0 +1,134 @@
+package io.myriad.apiserver;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import io.myriad.apiserver.ApiserverOptions.AuthorizationMode;
+import io.myriad.apiserver.audit.AuditTrail;
+import io.myriad.apiserver.authentication.ServiceAccountTokens;
+import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.authorization.AuthorizerChain;
+import io.myriad.apiserver.authorization.Impersonation;
+import io.myriad.apiserver.authorization.NodeAuthorizer;
+import io.myriad.apiserver.authorization.RbacAuthorizer;
+import io.myriad.apiserver.authorization.StartupAuthorizer;
+import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.http.ApiServer;
+import io.myriad.apiserver.http.filter.RequestHeaderConfig;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.registry.ServedResource;
+import io.myriad.apiserver.review.Reviews;
+import io.myriad.apiserver.review.TokenRequests;
+import io.myriad.apiserver.storage.ObjectLookup;
+
+/** Wires TLS, authentication, authorization and auditing. */
+@Configuration(proxyBeanMethods = false)
+final class SecurityConfiguration {
+    private static final Logger log = LoggerFactory.getLogger(SecurityConfiguration.class);
+    /** How long a request waits for a starting server before it is rejected. */
+    private static final Duration STARTUP_WAIT = Duration.ofSeconds(30);
+
+    private final ApiserverOptions options;
+    private final InstantSource clock;
+    private final MeterRegistry metrics;
+
+    SecurityConfiguration(ApiserverOptions options, InstantSource clock, MeterRegistry metrics) {
+        this.options = options;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    @Bean
+    ServerCertificates certificates() {
+        return new ServerCertificates(options, clock);
+    }
+
+    @Bean
+    RequestAuthentication authentication(ObjectLookup lookup) throws IOException {
+        return new RequestAuthentication(options.authentication(), options.serving().advertisedHostPort(), lookup,
+                clock,
+                metrics);
+    }
+
+    @Bean
+    @Nullable
+    RbacAuthorizer rbac(ResourceCatalog catalog) {
+        if (!options.authorization().contains(AuthorizationMode.RBAC)) {
+            return null;
+        }
+        return new RbacAuthorizer(name -> {
+            ServedResource served = catalog.state().served(name);
+            if (served == null) {
+                throw new IllegalArgumentException("--authorization-mode=RBAC requires " + name);
+            }
+            return new RbacAuthorizer.Source(served.storage(), served.form()::decode);
+        });
+    }
+
+    @Bean
+    AuthorizerChain authorizer(ObjectLookup lookup, @Nullable RbacAuthorizer rbac) {
+        return new AuthorizerChain(options.authorization().stream().map(mode -> switch (mode) {
+            case ALWAYS_ALLOW -> {
+                log.warn("--authorization-mode=AlwaysAllow grants every authenticated user full access;"
+                        + " anonymous requests are disabled, use another authorization mode to enable them");
+                yield new FixedAuthorizer(true);
+            }
+            case ALWAYS_DENY -> new FixedAuthorizer(false);
+            case NODE -> new NodeAuthorizer(lookup, Bootstrap.defaultClusterRole("system:node"));
+            case RBAC -> Objects.<Authorizer>requireNonNull(rbac);
+        }).toList());
+    }
+
+    @Bean
+    @Nullable
+    AuditTrail auditTrail() throws IOException {
+        return options.audit().open(clock, metrics);
+    }
+
+    @Bean
+    ApiServer.Access access(RequestAuthentication authentication, ServerCertificates certificates,
+            AuthorizerChain authorizer, ServerHealth health, @Nullable AuditTrail audit) throws IOException {
+        Authorizer waiting = new StartupAuthorizer(authorizer, health.whenStarted(), STARTUP_WAIT);
+        ApiserverOptions.FrontProxy proxy = options.authentication().frontProxy();
+        return new ApiServer.Access(authentication.authenticator(),
+                certificates.authorities(options.authentication().clientCaFile()),
+                proxy == null
+                        ? null
+                        : new RequestHeaderConfig(certificates.authorities(proxy.clientCaFile()), proxy.allowedNames(),
+                                proxy.userHeaders(), proxy.uidHeaders(), proxy.groupHeaders(), proxy.extraPrefixes()),
+                new Impersonation(waiting), waiting, audit);
+    }
+
+    @Bean
+    Reviews reviews(ApiServer.Access access, RequestAuthentication authentication) {
+        return new Reviews(access.authorizer(), access.authenticator(), authentication.tokens(),
+                options.authentication().audiences(), clock);
+    }
+
+    @Bean
+    @Nullable
+    TokenRequests tokenRequests(RequestAuthentication authentication) {
+        ServiceAccountTokens tokens = authentication.tokens();
+        return tokens == null ? null : new TokenRequests(tokens, options.authentication().audiences(), clock);
+    }
+
+    /** The discovery document of the token issuer. Clients accept keys only from an HTTPS issuer. */
+    @Bean
+    ApiServer.@Nullable Issuer issuer(RequestAuthentication authentication) {
+        ServiceAccountTokens tokens = authentication.tokens();
+        return tokens == null || !tokens.issuer().startsWith("https://")
+                ? null
+                : new ApiServer.Issuer(tokens.issuer(),
+                        Objects.requireNonNullElse(options.authentication().jwksUri(), ""),
+                        tokens.algorithms(), tokens.keys().toString());
+    }
+}

@@ -1,0 +1,99 @@
+package io.myriad.apiserver;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.util.random.RandomGenerator;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
+
+import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.aggregation.Aggregator;
+import io.myriad.apiserver.aggregation.ExtensionServers;
+import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.custom.CustomResources;
+import io.myriad.apiserver.flowcontrol.FlowConfiguration;
+import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.ApiServer;
+import io.myriad.apiserver.http.endpoint.HealthChecks;
+import io.myriad.apiserver.openapi.ApiDocuments;
+import io.myriad.apiserver.proxy.BackendClient;
+import io.myriad.apiserver.registry.Registry;
+import io.myriad.apiserver.registry.ResourceCatalog;
+import io.myriad.apiserver.review.Reviews;
+import io.myriad.apiserver.review.TokenRequests;
+import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.apiserver.table.PrinterColumns;
+import io.myriad.metrics.MetricsText;
+
+/** Wires the HTTP server of the secure port. */
+@Configuration(proxyBeanMethods = false)
+final class ServingConfiguration {
+    private final ApiserverOptions options;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final MeterRegistry metrics;
+    private final ServerHealth health;
+    private final ResourceCatalog catalog;
+
+    ServingConfiguration(ApiserverOptions options, InstantSource clock, RandomGenerator random, MeterRegistry metrics,
+            ServerHealth health, ResourceCatalog catalog) {
+        this.options = options;
+        this.clock = clock;
+        this.random = random;
+        this.metrics = metrics;
+        this.health = health;
+        this.catalog = catalog;
+    }
+
+    @Bean
+    FlowControl flowControl() {
+        ApiserverOptions.Serving serving = options.serving();
+        int reading = serving.maxRequestsInFlight();
+        int writing = serving.maxMutatingRequestsInFlight();
+        return new FlowControl(reading + writing,
+                serving.priorityAndFairness()
+                        ? FlowConfiguration.ofNewCluster()
+                        : FlowConfiguration.plain(reading, writing),
+                System::nanoTime, random, metrics);
+    }
+
+    @Bean
+    HealthChecks healthChecks(StoreProbe store, Stores stores) {
+        return health.checks(store::answers, stores.keyPlugins());
+    }
+
+    @Bean
+    PrinterColumns printerColumns(CustomResources customResources) {
+        return new PrinterColumns(clock, customResources::columns);
+    }
+
+    @Bean
+    ApiServer.Content content(Registry registry, ObjectLookup lookup, PrinterColumns columns, Reviews reviews,
+            @Nullable TokenRequests tokens, ApiServer.@Nullable Issuer issuer, HealthChecks checks, StoreProbe store,
+            MetricsText metricsText, BackendClient backends, @Nullable Aggregator aggregator,
+            ExtensionServers extensionServers) {
+        Schema schema = Schema.builtin();
+        return new ApiServer.Content(schema, catalog, registry, lookup, columns, reviews, tokens, issuer,
+                SingletonSupplier.of(() -> new ApiDocuments(schema, catalog, Schema.VERSION)), checks, store::answers,
+                metrics, metricsText, backends, options.kubelets(),
+                aggregator == null ? () -> Extensions.NONE : aggregator, extensionServers);
+    }
+
+    /** {@link ApiserverService} closes it, after it has withdrawn the server's address. */
+    @Bean(destroyMethod = "")
+    ApiServer apiServer(ApiServer.Access access, ApiServer.Content content, ServerCertificates certificates,
+            FlowControl flows) throws IOException {
+        FeatureGates.show(metrics);
+        ApiserverOptions.Serving serving = options.serving();
+        ApiServer.Settings settings = new ApiServer.Settings(
+                new InetSocketAddress(serving.bindAddress(), serving.securePort()), certificates.serving(),
+                serving.maxStreams(), flows, serving.minRequestTimeout(), serving.goAwayChance(), options.verbosity(),
+                serving.advertisedHostPort(), serving.shutdownDelay(), serving.requestTimeout(), options.flags());
+        return new ApiServer(settings, access, content, health::stopping, clock, random);
+    }
+}

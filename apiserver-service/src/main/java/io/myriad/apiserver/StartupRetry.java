@@ -1,0 +1,64 @@
+package io.myriad.apiserver;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.myriad.api.StatusException;
+
+/**
+ * How a starting server waits for its store.
+ *
+ * @param limit how long without progress
+ */
+record StartupRetry(Duration limit) {
+    private static final Logger log = LoggerFactory.getLogger(StartupRetry.class);
+    private static final long RETRY_MILLIS = 200;
+
+    /** Waits until something has been read from the store. */
+    void await(Future<?> filled, String what) {
+        try {
+            filled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while reading " + what, interrupted);
+        } catch (TimeoutException late) {
+            throw new IllegalStateException(what + " not synced within " + limit.toSeconds() + " seconds");
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("failed to read " + what, failure);
+        }
+    }
+
+    /** Tries until it succeeds or makes no progress: on a busy machine much succeeds slowly, and some not at once. */
+    void retry(Runnable action, IntSupplier progress) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (true) {
+            int before = progress.getAsInt();
+            try {
+                action.run();
+                return;
+            } catch (StatusException notYet) {
+                if (progress.getAsInt() > before) {
+                    deadline = System.nanoTime() + limit.toNanos();
+                }
+                boolean hopeless = notYet.status().code() < 500 && notYet.status().code() != 429;
+                if (hopeless || System.nanoTime() > deadline) {
+                    throw notYet;
+                }
+                log.info("Waiting for the store: {}", notYet.getMessage());
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for the store", interrupted);
+            }
+        }
+    }
+}

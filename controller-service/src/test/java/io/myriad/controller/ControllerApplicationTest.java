@@ -1,0 +1,56 @@
+package io.myriad.controller;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+import io.myriad.testing.ActuatorClient;
+import io.myriad.testing.FreePorts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = {
+        "myriad.controller.secure-port=0", "myriad.controller.controllers=deployment"})
+@DirtiesContext
+final class ControllerApplicationTest {
+    @TempDir
+    private static Path directory;
+
+    private final ActuatorClient actuator;
+
+    ControllerApplicationTest(@Value("${local.server.port}") int port) {
+        this.actuator = new ActuatorClient(port);
+    }
+
+    @DynamicPropertySource
+    static void properties(DynamicPropertyRegistry properties) throws IOException {
+        Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d"}}]
+                contexts: [{name: x, context: {cluster: c}}]
+                current-context: x
+                """.formatted(FreePorts.one()));
+        properties.add("myriad.controller.kubeconfig", kubeconfig::toString);
+    }
+
+    @Test
+    void isALiveStandbyWithoutAnApiServer() {
+        assertThat(actuator.status("health/liveness")).isEqualTo(200);
+        assertThat(actuator.status("health/readiness")).isEqualTo(503);
+        assertThat(actuator.body("info")).contains("\"service\":\"controller\"", "\"role\":\"standby\"");
+    }
+
+    @Test
+    void describesTheWorkQueuesOfTheEnabledControllers() {
+        assertThat(actuator.body("workqueues")).contains("\"name\":\"deployment-controller\",\"depth\":0")
+                .doesNotContain("replicaset");
+    }
+
+}

@@ -1,0 +1,85 @@
+package io.myriad.hollow;
+
+import java.util.List;
+
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+import io.myriad.api.value.Cidr;
+import io.myriad.api.value.Quantity;
+import io.myriad.control.client.ClientConnection;
+import io.myriad.control.serving.Serving;
+import io.myriad.flags.FlagValues;
+import io.myriad.flags.Flags;
+import io.myriad.flags.InvalidFlagException;
+import io.myriad.hollow.core.NodeProfile;
+import io.myriad.hollow.properties.ConnectionProperties;
+import io.myriad.hollow.properties.NodeProperties;
+import io.myriad.starter.flags.PropertyConversion;
+
+/** Converts the configuration properties into the options of the simulated nodes. */
+@Configuration(proxyBeanMethods = false)
+@Import(PropertyConversion.class)
+@EnableConfigurationProperties({ConnectionProperties.class, NodeProperties.class})
+final class HollowNodeOptionsConfiguration {
+    @Bean
+    HollowNodeOptions hollowNodeOptions(NodeProperties nodes, ConnectionProperties connection, Flags flags) {
+        Serving serving = new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
+                connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown);
+        NodeProfile profile = new NodeProfile(nodes.nodeNamePrefix(), quantity("--cpu", nodes.cpu()).milliValue(),
+                quantity("--memory", nodes.memory()).value(), nodes.pods(), nodes.nodeLeaseDurationSeconds(),
+                nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),
+                nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(connection.advertiseAddress(), serving),
+                serving.port(), clusterRanges(nodes.clusterCidr()));
+        if (profile.clusterRanges().isEmpty()) {
+            FlagValues.requireRange("--nodes", nodes.nodes(), 0, profile.nodesMax());
+        } else if (nodes.nodes() > profile.nodesMax()) {
+            throw new InvalidFlagException("--cluster-cidr has room for " + profile.nodesMax() + " nodes with "
+                    + profile.pods() + " pods each, but --nodes is " + nodes.nodes() + ": use a larger range");
+        }
+        return new HollowNodeOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
+                connection.separateConnections(), nodes.nodes(), profile, behavior(nodes), serving);
+    }
+
+    private static BehaviorFile behavior(NodeProperties nodes) {
+        BehaviorFile behavior = BehaviorFile.read("--behavior", nodes.behavior());
+        List<String> warnings = behavior.rules().warnings();
+        if (nodes.strictBehavior() && !warnings.isEmpty()) {
+            throw new InvalidFlagException("--behavior: " + nodes.behavior() + ": " + warnings.getFirst());
+        }
+        return behavior;
+    }
+
+    private static List<Cidr> clusterRanges(List<String> given) {
+        try {
+            List<Cidr> ranges = given.stream().map(Cidr::parse).toList();
+            if (ranges.stream().map(Cidr::isIpv4).distinct().count() == ranges.size()) {
+                return ranges;
+            }
+        } catch (IllegalArgumentException e) {
+            // Reported below.
+        }
+        throw InvalidFlagException.expecting("--cluster-cidr", String.join(",", given),
+                "a range, or one for each IP family, such as 10.244.0.0/16,fd00:10:244::/48");
+    }
+
+    /** Returns the host that nodes advertise; a wildcard address is not one. */
+    private static String kubeletHost(String advertised, Serving serving) {
+        boolean isAny = List.of("0.0.0.0", "::").contains(serving.address());
+        return serving.port() == 0 ? "" : advertised.isEmpty() && !isAny ? serving.address() : advertised;
+    }
+
+    private static Quantity quantity(String name, String value) {
+        try {
+            Quantity quantity = Quantity.parse(value);
+            if (quantity.signum() > 0) {
+                return quantity;
+            }
+        } catch (IllegalArgumentException e) {
+            // Reported below.
+        }
+        throw InvalidFlagException.expecting(name, value, "a quantity such as 500m or 64Gi");
+    }
+}

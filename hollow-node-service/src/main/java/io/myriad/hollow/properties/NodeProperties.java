@@ -1,0 +1,34 @@
+package io.myriad.hollow.properties;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+import static io.myriad.flags.FlagValues.requireAtLeast;
+import static io.myriad.flags.FlagValues.requireRange;
+
+/** The simulated nodes and the behaviour of their pods. */
+@ConfigurationProperties("myriad.hollow-nodes")
+public record NodeProperties(
+        int nodes,
+        String nodeNamePrefix,
+        String cpu,
+        String memory,
+        int pods,
+        List<String> clusterCidr,
+        boolean taint,
+        int nodeLeaseDurationSeconds,
+        Duration nodeStatusUpdateFrequency,
+        Duration podStartDelay,
+        Duration podStopDelay,
+        @Nullable Path behavior,
+        boolean strictBehavior) {
+    public NodeProperties {
+        requireAtLeast("--nodes", nodes, 0);
+        requireRange("--pods", pods, 1, 32_000);
+        requireRange("--node-lease-duration-seconds", nodeLeaseDurationSeconds, 4, 3_600);
+    }
+}

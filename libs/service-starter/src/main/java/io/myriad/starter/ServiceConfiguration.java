@@ -1,0 +1,49 @@
+package io.myriad.starter;
+
+import io.micrometer.core.instrument.Clock;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import io.myriad.metrics.MetricCatalog;
+import io.myriad.metrics.MetricsText;
+
+/**
+ * The beans that every service needs, with or without auto-configuration. The configuration of each service imports it.
+ */
+@Configuration(proxyBeanMethods = false)
+public final class ServiceConfiguration {
+    @Bean
+    ServiceLifecycle serviceLifecycle(Service service) {
+        return new ServiceLifecycle(service);
+    }
+
+    /** @param process the metrics of the JVM, if the service shares it with others */
+    @Bean
+    PrometheusRegistry prometheusRegistry(ObjectProvider<SharedMetrics> process) {
+        SharedMetrics shared = process.getIfAvailable();
+        return shared == null ? new PrometheusRegistry() : shared.newServiceRegistry();
+    }
+
+    /** Declared here because {@code /metrics} on the secure port needs it even if the Actuator's export is off. */
+    @Bean
+    PrometheusMeterRegistry prometheusMeterRegistry(PrometheusRegistry registry,
+            ObjectProvider<SharedMetrics> process) {
+        PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry, Clock.SYSTEM);
+        meters.config().meterFilter(MetricCatalog.descriptions());
+        if (process.getIfAvailable() == null) {
+            new UptimeMetrics().bindTo(meters); // process_start_time_seconds, which all of upstream's components have
+        }
+        return meters;
+    }
+
+    @Bean
+    MetricsText metricsText(PrometheusMeterRegistry registry) {
+        return new MetricsText(registry::scrape);
+    }
+
+}

@@ -1,0 +1,40 @@
+package io.myriad.starter.actuator;
+
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.info.InfoContributor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
+import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+import io.myriad.metrics.BuildInfo;
+
+/** Adds liveness, version information and the masking of secrets to the Actuator of a service. */
+@AutoConfiguration(before = {AvailabilityHealthContributorAutoConfiguration.class,
+        AvailabilityProbesAutoConfiguration.class})
+@ConditionalOnBean(ServiceLiveness.class)
+public final class ServiceActuatorAutoConfiguration {
+    /** Has the name of Spring Boot's indicator, which it replaces. */
+    @Bean
+    ReactiveHealthIndicator livenessStateHealthIndicator(ApplicationAvailability availability,
+            ServiceLiveness service) {
+        return new Liveness(availability, service);
+    }
+
+    @Bean
+    InfoContributor versionInfoContributor(Environment environment) {
+        BuildInfo build = BuildInfo.read();
+        return info -> info.withDetail("service", environment.getProperty("spring.application.name"))
+                .withDetail("version", BuildInfo.myriadVersion()).withDetail("commit", build.commit())
+                .withDetail("kubernetesVersion", BuildInfo.VERSION);
+    }
+
+    @Bean
+    SanitizingFunction secretMasking() {
+        return new SecretMasking();
+    }
+}

@@ -1,0 +1,28 @@
+package io.myriad.starter.jvm;
+
+import java.security.Security;
+
+/**
+ * Shortens the JVM's DNS cache to one second, unless it is configured otherwise. A pod that restarts gets a new
+ * address under the same name, which the JVM would ignore for 30 seconds.
+ */
+public final class DnsCacheTtl {
+    private static final String FOUND = "networkaddress.cache.ttl";
+    private static final String UNKNOWN = "networkaddress.cache.negative.ttl";
+    /** What the JDK's own settings say of unknown names. */
+    private static final String JDK_UNKNOWN_SECONDS = "10";
+    private static final String SECONDS = "1";
+
+    private DnsCacheTtl() {}
+
+    /** Shortens it. The JVM reads the settings once, with the first name that it looks up. */
+    public static void shorten() {
+        if (Security.getProperty(FOUND) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(FOUND, SECONDS);
+        }
+        if (JDK_UNKNOWN_SECONDS.equals(Security.getProperty(UNKNOWN))
+                && System.getProperty("sun.net.inetaddr.negative.ttl") == null) {
+            Security.setProperty(UNKNOWN, SECONDS);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.myriad.starter.logging;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+import io.myriad.metrics.LogMarkers;
+
+/**
+ * Limits repeated log messages of libraries, and those that services mark as {@link LogMarkers#MAY_FLOOD}:
+ * {@value #LINES} lines per message pattern within {@value #WINDOW_SECONDS} seconds. The number of suppressed lines is
+ * logged with the next one. The Raft library, for example, reports an unreachable member forty times a second.
+ * Thread-safe.
+ */
+public final class LogRateLimiter extends TurboFilter {
+    static final int LINES = 3;
+    static final int WINDOW_SECONDS = 10;
+    /** Messages that are told apart; one more and counting begins anew. */
+    private static final int MESSAGES_MAX = 1_000;
+    private static final String OWN = "io.myriad";
+
+    private final LongSupplier nanoTime;
+    private final Map<String, Window> windows = new ConcurrentHashMap<>();
+
+    private static final class Window {
+        private long startNanos;
+        private int lines;
+
+        Window(long startNanos) {
+            this.startNanos = startNanos;
+        }
+
+        /** How many lines the last window left out when this line begins a new one; 0: one more; -1: too many. */
+        synchronized int line(long now) {
+            if (now - startNanos < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS)) {
+                return ++lines > LINES ? -1 : 0;
+            }
+            int leftOut = Math.max(0, lines - LINES);
+            startNanos = now;
+            lines = 1;
+            return leftOut;
+        }
+    }
+
+    LogRateLimiter(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Adds the filter to the logging system of the process, unless it is there already. */
+    public static void install() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                && context.getTurboFilterList().stream().noneMatch(LogRateLimiter.class::isInstance)) {
+            LogRateLimiter limiter = new LogRateLimiter(System::nanoTime);
+            limiter.setContext(context);
+            limiter.start();
+            context.addTurboFilter(limiter);
+        }
+    }
+
+    @Override
+    public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,
+            Object @Nullable [] values, @Nullable Throwable failure) {
+        String name = logger.getName();
+        boolean limited = !name.startsWith(OWN) || marker == LogMarkers.MAY_FLOOD;
+        if (format == null || !limited || !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
+            return FilterReply.NEUTRAL;
+        }
+        if (windows.size() >= MESSAGES_MAX) {
+            windows.clear();
+        }
+        long now = nanoTime.getAsLong();
+        int leftOut = windows.computeIfAbsent(name + ' ' + format, absent -> new Window(now)).line(now);
+        if (leftOut > 0) {
+            logger.getLoggerContext().getLogger(LogRateLimiter.class)
+                    .warn("Suppressed {} messages like the next one", leftOut);
+        }
+        return leftOut < 0 ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+}

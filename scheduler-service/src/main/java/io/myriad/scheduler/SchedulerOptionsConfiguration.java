@@ -1,0 +1,51 @@
+package io.myriad.scheduler;
+
+import java.nio.file.Path;
+
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+import io.myriad.control.client.ClientConnection;
+import io.myriad.control.election.LeaderElection;
+import io.myriad.control.serving.Serving;
+import io.myriad.flags.Flags;
+import io.myriad.flags.InvalidFlagException;
+import io.myriad.scheduler.config.ConfigurationFile;
+import io.myriad.scheduler.config.Scheduling;
+import io.myriad.scheduler.properties.ConnectionProperties;
+import io.myriad.scheduler.properties.LeaderElectionProperties;
+import io.myriad.scheduler.properties.SchedulerProperties;
+import io.myriad.starter.flags.PropertyConversion;
+
+/** Combines the configuration properties and the KubeSchedulerConfiguration into the scheduler's options. */
+@Configuration(proxyBeanMethods = false)
+@Import(PropertyConversion.class)
+@EnableConfigurationProperties({ConnectionProperties.class, LeaderElectionProperties.class, SchedulerProperties.class})
+final class SchedulerOptionsConfiguration {
+    @Bean
+    SchedulerOptions schedulerOptions(SchedulerProperties properties, ConnectionProperties connection,
+            LeaderElectionProperties election, Flags flags) {
+        Serving serving = new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
+                connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown);
+        Path config = properties.config();
+        if (config == null) {
+            return new SchedulerOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
+                    Scheduling.standard(properties.schedulerName()), leaderElection(election), serving);
+        }
+        if (flags.isGiven("--scheduler-name")) {
+            throw new InvalidFlagException("--scheduler-name cannot be given with --config, whose profiles have names");
+        }
+        ConfigurationFile file = ConfigurationFile.read("--config", config);
+        Path kubeconfig = connection.kubeconfig() == null ? file.kubeconfig() : connection.kubeconfig();
+        return new SchedulerOptions(new ClientConnection(kubeconfig, connection.servers()), file.scheduling(),
+                file.election(election, flags::isGiven), serving);
+    }
+
+    private static LeaderElection leaderElection(LeaderElectionProperties election) {
+        return new LeaderElection(election.leaderElect(), election.leaderElectResourceNamespace(),
+                election.leaderElectResourceName(), election.leaderElectLeaseDuration(),
+                election.leaderElectRenewDeadline(), election.leaderElectRetryPeriod());
+    }
+}

@@ -1,0 +1,12 @@
+package io.myriad.scheduler.properties;
+
+import java.nio.file.Path;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/** The scheduling profiles: a KubeSchedulerConfiguration, or the default profile under a name. */
+@ConfigurationProperties("myriad.scheduler")
+public record SchedulerProperties(
+        @Nullable Path config,
+        String schedulerName) {}
