@@ -44,9 +44,9 @@ final class DeleteCommand implements Action {
         ClusterState state;
         try {
             state = clusters.load(name);
-        } catch (UserError unreadable) {
+        } catch (UserError e) {
             if (!clusters.exists(name)) {
-                throw unreadable;
+                throw e;
             }
             // After an interrupted creation or deletion, or with a corrupt state file, delete whatever exists.
             session.progress().step("Deleting the remains of cluster \"" + name + "\"", step -> {

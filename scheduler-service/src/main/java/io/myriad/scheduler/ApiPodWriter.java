@@ -50,9 +50,9 @@ final class ApiPodWriter implements PodWriter {
     /** Maximum number of in-flight bindings. */
     static final int BINDINGS_MAX = 128;
     /** Maximum number of in-flight pod condition updates. */
-    static final int EXPLANATIONS_MAX = 16;
+    static final int STATUS_UPDATES_MAX = 16;
 
-    private record Explanation(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {}
+    private record StatusUpdate(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {}
 
     private final ApiClient client;
     private final ClaimWriter claims;
@@ -60,7 +60,7 @@ final class ApiPodWriter implements PodWriter {
     private final InstantSource clock;
     private final @Nullable HttpExtenders extenders;
     private final AtomicInteger bindings = new AtomicInteger();
-    private final LinkedHashMap<String, Explanation> waiting = new LinkedHashMap<>();
+    private final LinkedHashMap<String, StatusUpdate> waiting = new LinkedHashMap<>();
     private int explaining;
     private Consumer<Input> loop = input -> {};
 
@@ -125,11 +125,11 @@ final class ApiPodWriter implements PodWriter {
     public void supply(Pod pod, VolumeNeeds.Supply volumes) {
         ObjectNode selection = JsonNodeFactory.instance.objectNode();
         selection.putObject("metadata").putObject("annotations").put(PersistentVolumeClaim.SELECTED_NODE, pod.node());
-        for (String claim : volumes.made()) {
+        for (String claim : volumes.dynamicProvisions()) {
             supply(pod, ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(pod.namespace()).named(claim), selection);
         }
         volumes.given().forEach((spec, volume) -> supply(pod,
-                ApiPath.of(Resources.PERSISTENT_VOLUMES).named(volume.name()), gift(spec, volume)));
+                ApiPath.of(Resources.PERSISTENT_VOLUMES).named(volume.name()), preBindPatch(spec, volume)));
     }
 
     private void supply(Pod pod, ApiPath path, ObjectNode patch) {
@@ -145,7 +145,7 @@ final class ApiPodWriter implements PodWriter {
      * Returns the patch that pre-binds a volume to a claim, conditional on the volume's resource version. The volume
      * binder completes the binding.
      */
-    private static ObjectNode gift(ClaimSpec spec, PersistentVolume volume) {
+    private static ObjectNode preBindPatch(ClaimSpec spec, PersistentVolume volume) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("resourceVersion", volume.resourceVersion());
         if (!volume.isClaimed()) {
@@ -201,8 +201,8 @@ final class ApiPodWriter implements PodWriter {
     @Override
     public void explain(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {
         synchronized (waiting) {
-            Explanation before = waiting.remove(pod.uid());
-            waiting.put(pod.uid(), new Explanation(pod,
+            StatusUpdate before = waiting.remove(pod.uid());
+            waiting.put(pod.uid(), new StatusUpdate(pod,
                     condition == null && before != null ? before.condition : condition,
                     nominatedNode == null && before != null ? before.nominatedNode : nominatedNode));
         }
@@ -210,10 +210,10 @@ final class ApiPodWriter implements PodWriter {
     }
 
     private void explainNext() {
-        Explanation next;
+        StatusUpdate next;
         synchronized (waiting) {
-            Map.Entry<String, Explanation> first = waiting.firstEntry();
-            if (explaining >= EXPLANATIONS_MAX || first == null) {
+            Map.Entry<String, StatusUpdate> first = waiting.firstEntry();
+            if (explaining >= STATUS_UPDATES_MAX || first == null) {
                 return;
             }
             explaining++;
@@ -234,7 +234,7 @@ final class ApiPodWriter implements PodWriter {
                 });
     }
 
-    private ObjectNode patch(Explanation explanation) {
+    private ObjectNode patch(StatusUpdate explanation) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         Pod pod = explanation.pod;
         patch.putObject("metadata").put("uid", pod.uid());

@@ -63,11 +63,11 @@ final class ClaimWriter {
                 ? reserve(pod, grant, 1)
                 : client.createAsync(ApiPath.of(CLAIMS).in(pod.namespace()), extended.spec())
                         .thenCompose(made -> reserve(pod, grant.with(DeviceClaim.read(made)), 1))
-                        .thenCompose(claim -> tell(pod, claim, extended).thenApply(done -> claim));
+                        .thenCompose(claim -> writeExtendedClaimStatus(pod, claim, extended).thenApply(done -> claim));
     }
 
     /** Writes the pod's {@code extendedResourceClaimStatus}. */
-    private CompletableFuture<?> tell(Pod pod, DeviceClaim claim, ExtendedClaim extended) {
+    private CompletableFuture<?> writeExtendedClaimStatus(Pod pod, DeviceClaim claim, ExtendedClaim extended) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("uid", pod.uid());
         patch.putObject("status").putObject("extendedResourceClaimStatus").put("resourceClaimName", claim.name())

@@ -115,25 +115,25 @@ final class ClusterWatch {
      * Converts an informer event to a loop input. {@code before} is null for an addition, and {@code now} for a
      * deletion.
      */
-    private interface Teller<T> {
-        Input tell(ObjectKey key, @Nullable T before, @Nullable T now);
+    private interface InputMapper<T> {
+        Input toInput(ObjectKey key, @Nullable T before, @Nullable T now);
     }
 
-    private <T> void follow(InformerSpec<T> spec, Teller<T> teller) {
+    private <T> void follow(InformerSpec<T> spec, InputMapper<T> teller) {
         informers.informer(spec).addHandler(new InformerHandler<>() {
             @Override
             public void added(ObjectKey key, T now, boolean initial) {
-                loop.accept(teller.tell(key, null, now));
+                loop.accept(teller.toInput(key, null, now));
             }
 
             @Override
             public void updated(ObjectKey key, T before, T now) {
-                loop.accept(teller.tell(key, before, now));
+                loop.accept(teller.toInput(key, before, now));
             }
 
             @Override
             public void deleted(ObjectKey key, T last) {
-                loop.accept(teller.tell(key, last, null));
+                loop.accept(teller.toInput(key, last, null));
             }
         });
     }

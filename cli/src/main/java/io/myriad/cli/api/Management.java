@@ -49,7 +49,7 @@ public final class Management {
                         ? Optional.empty()
                         : Optional.of(description.apply(new String(body.readAllBytes(), UTF_8)));
             }
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return Optional.of("does not answer at port " + port);
         }
     }
@@ -63,7 +63,7 @@ public final class Management {
                     .flatMap(part -> map(map(part).get("details")).entrySet().stream())
                     .map(detail -> detail.getKey() + ": " + detail.getValue()).collect(Collectors.joining(", "));
             return details.isEmpty() ? "is starting or stopping" : details;
-        } catch (YAMLException unknown) {
+        } catch (YAMLException e) {
             return "answers with something else at its management port";
         }
     }
@@ -84,7 +84,7 @@ public final class Management {
                         .forEach(line -> set[0] |= Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) == 1);
                 return set[0];
             }
-        } catch (IOException | NumberFormatException unknown) {
+        } catch (IOException | NumberFormatException e) {
             return false;
         }
     }

@@ -49,7 +49,7 @@ record Consent(boolean given, PrintStream questions, BufferedReader answers) {
         try {
             return host.equalsIgnoreCase("localhost")
                     || InetAddress.ofLiteral(host.replaceAll("[\\[\\]]", "")).isLoopbackAddress();
-        } catch (IllegalArgumentException name) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

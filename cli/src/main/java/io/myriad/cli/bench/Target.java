@@ -85,7 +85,7 @@ final class Target implements AutoCloseable {
             return ServerUsage.parse(new String(
                     client.send(ApiRequest.of("GET", "/metrics").withAccept("text/plain")).body(),
                     StandardCharsets.UTF_8));
-        } catch (StatusException refused) {
+        } catch (StatusException e) {
             return Optional.empty();
         }
     }

@@ -58,14 +58,14 @@ final class Workspace implements AutoCloseable {
         try {
             workspace.prepare();
             return workspace;
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException e) {
             // The namespace may already exist, for example after Ctrl-C.
             try {
                 workspace.close();
-            } catch (RuntimeException notRemoved) {
-                failure.addSuppressed(notRemoved);
+            } catch (RuntimeException ex) {
+                e.addSuppressed(ex);
             }
-            throw failure;
+            throw e;
         }
     }
 

@@ -60,7 +60,7 @@ public final class AllInOneArguments {
     public static int appliedGeneration(ClusterDirectory directory) {
         try {
             return Integer.parseInt(Files.readString(directory.run().resolve("arguments.applied")).strip());
-        } catch (IOException | NumberFormatException notYet) {
+        } catch (IOException | NumberFormatException e) {
             return 0;
         }
     }
@@ -69,7 +69,7 @@ public final class AllInOneArguments {
     public static Optional<String> failure(ClusterDirectory directory) {
         try {
             return Optional.of(Files.readString(directory.run().resolve("arguments.failed")).strip());
-        } catch (IOException none) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

@@ -69,7 +69,7 @@ public final class Clusters {
     private boolean isAlias(Path entry) {
         try {
             return Files.isSymbolicLink(entry) && directory.toRealPath().equals(entry.toRealPath().getParent());
-        } catch (IOException dangling) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -256,7 +256,7 @@ public final class Clusters {
         for (String name : names()) {
             try {
                 states.add(ClusterState.read(directory(name)));
-            } catch (UserError unreadable) {
+            } catch (UserError e) {
                 // Another cluster's corrupt state must not block this one; ports in use are detected anyway.
             }
         }

@@ -94,7 +94,7 @@ final class FlagFiles {
         try {
             Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
             YamlNodes.documents(file, TextFile.read(file)).forEach(document -> collect(document, visited, paths));
-        } catch (IOException | UserError | InvalidPathException notYaml) {
+        } catch (IOException | UserError | InvalidPathException e) {
             // Keys and snapshots reference no files, and validating a file is left to its service.
         }
         return paths;

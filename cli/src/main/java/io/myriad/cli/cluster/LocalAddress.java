@@ -24,7 +24,7 @@ public final class LocalAddress {
                 throw new UserError(
                         "the API server cannot listen on " + address + ": this machine has the addresses " + all());
             }
-        } catch (SocketException unknown) {
+        } catch (SocketException e) {
             // The API server reports the problem if it cannot bind.
         }
     }

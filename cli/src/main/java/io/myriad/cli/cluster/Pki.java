@@ -265,7 +265,7 @@ public record Pki(Path directory) {
         try {
             certificate.verify(authority.getPublicKey());
             return true;
-        } catch (GeneralSecurityException other) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

@@ -91,7 +91,7 @@ public record Ports(Map<String, Integer> numbers) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(address, port));
             return true;
-        } catch (IOException occupied) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -102,13 +102,13 @@ public final class UpstreamServer implements AutoCloseable {
             try {
                 client.send(ApiRequest.of("GET", "/readyz"));
                 return;
-            } catch (StatusException | TransportException notYet) {
+            } catch (StatusException | TransportException e) {
                 if (System.nanoTime() > deadlineNanos || !processes.stream().allMatch(Process::isAlive)) {
                     List<String> lines = Files.readAllLines(log());
-                    throw new UserError("the real kube-apiserver is not ready (" + notYet.getMessage()
+                    throw new UserError("the real kube-apiserver is not ready (" + e.getMessage()
                             + "). Last lines of its log:\n  " + String.join("\n  ",
                                     lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size())),
-                            notYet);
+                            e);
                 }
                 Thread.sleep(POLL_INTERVAL);
             }

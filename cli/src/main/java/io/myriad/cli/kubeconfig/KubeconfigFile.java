@@ -215,7 +215,7 @@ public final class KubeconfigFile {
             // A lock with a future timestamp was left before the clock was set back.
             return Duration.between(Files.getLastModifiedTime(lock).toInstant(), Instant.now()).abs()
                     .compareTo(STALE_LOCK) > 0;
-        } catch (NoSuchFileException gone) {
+        } catch (NoSuchFileException e) {
             return false;
         }
     }

@@ -67,7 +67,7 @@ public record ProcessIdentity(long pid, String birth) {
                     : output("lsof", "-a", "-d", "cwd", "-Fn", "-p", Long.toString(pid)).lines()
                             .filter(line -> line.startsWith("n")).map(line -> Path.of(line.substring(1))).findFirst();
             return actual.isPresent() && !Files.isSameFile(actual.get(), directory);
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -102,7 +102,7 @@ public record ProcessIdentity(long pid, String birth) {
             }
             String kibibytes = ps("rss=", pid);
             return kibibytes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(kibibytes) * 1024);
-        } catch (IOException endedMeanwhile) {
+        } catch (IOException e) {
             return OptionalLong.empty();
         }
     }
@@ -114,7 +114,7 @@ public record ProcessIdentity(long pid, String birth) {
                 return start.isEmpty() ? Optional.empty() : Optional.of(start.replaceAll(" +", "-"));
             }
             return birthIn(Files.readString(PROC.resolve(pid + "/stat")));
-        } catch (IOException noSuchProcess) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

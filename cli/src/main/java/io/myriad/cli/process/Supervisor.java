@@ -172,7 +172,7 @@ public final class Supervisor {
     private void forbidStarts() throws IOException {
         try {
             Files.writeString(runDirectory.resolve(STOPPED), "");
-        } catch (IOException noSpace) {
+        } catch (IOException e) {
             // Deleting works even on a full disk, and the next start defines all processes again.
             for (String name : names()) {
                 Files.deleteIfExists(runDirectory.resolve(name + COMMAND));

@@ -88,7 +88,7 @@ public final class Progress {
                 terminal.err().flush();
                 try {
                     Thread.sleep(FRAME_INTERVAL);
-                } catch (InterruptedException ended) {
+                } catch (InterruptedException e) {
                     return;
                 }
             }

@@ -51,7 +51,7 @@ record BootstrapToken(String uid, String id, String secret, @Nullable Instant en
     private static @Nullable Instant end(String expiration) {
         try {
             return expiration.isEmpty() ? null : OffsetDateTime.parse(expiration).toInstant();
-        } catch (DateTimeException unreadable) {
+        } catch (DateTimeException e) {
             return Instant.EPOCH;
         }
     }

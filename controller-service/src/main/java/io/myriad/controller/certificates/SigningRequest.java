@@ -110,7 +110,7 @@ record SigningRequest(String uid, String signer, State state, @Nullable Instant 
     private static @Nullable Instant endOf(String certificate) {
         try {
             return PemKeys.parseCertificates(decode(certificate)).getFirst().getNotAfter().toInstant();
-        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return null; // other signers may issue certificates that cannot be parsed here
         }
     }

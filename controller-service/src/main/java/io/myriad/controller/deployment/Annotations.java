@@ -74,7 +74,7 @@ final class Annotations {
         }
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException emptyOrTooLarge) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

@@ -27,7 +27,7 @@ record Rollback(ObjectNode deployment, boolean warning, String reason, String me
         long revision;
         try {
             revision = Long.parseLong(asked);
-        } catch (NumberFormatException noRevision) {
+        } catch (NumberFormatException e) {
             return null;
         }
         ObjectNode changed = tree.deepCopy();

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
@@ -245,7 +246,7 @@ final class RolloutStatus {
     }
 
     private static ObjectNode condition(String type, String status, String reason, String message, Instant now) {
-        return tools.jackson.databind.node.JsonNodeFactory.instance.objectNode().put("type", type)
+        return JsonNodeFactory.instance.objectNode().put("type", type)
                 .put("status", status).put("lastUpdateTime", Timestamps.format(now))
                 .put("lastTransitionTime", Timestamps.format(now)).put("reason", reason).put("message", message);
     }

@@ -114,13 +114,13 @@ final class Scales {
             return uid.asString("").equals(owner.uid())
                     ? new Scale(owner.uid(), scale.path("spec").path("replicas").asInt(0))
                     : null;
-        } catch (StatusException refused) {
-            if (refused.status().reason() != StatusReason.NOT_FOUND) {
-                throw refused;
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
             }
             // NotFound with an object name means that the owner is missing; without one, that the kind has no scale
             // subresource.
-            if (refused.status().details() != null && !refused.status().details().name().isEmpty()) {
+            if (e.status().details() != null && !e.status().details().name().isEmpty()) {
                 return null;
             }
             throw new UncountableException(

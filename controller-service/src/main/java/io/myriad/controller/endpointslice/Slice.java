@@ -1,6 +1,7 @@
 package io.myriad.controller.endpointslice;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +43,7 @@ record Slice(String name, Group group, List<Endpoint> endpoints, Map<String, Str
     }
 
     static Group group(String addressType, List<Port> ports) {
-        return new Group(addressType, ports.stream().sorted(java.util.Comparator.comparing(Port::toString)).toList());
+        return new Group(addressType, ports.stream().sorted(Comparator.comparing(Port::toString)).toList());
     }
 
     /** Writes endpoints, ports and labels into an object. */

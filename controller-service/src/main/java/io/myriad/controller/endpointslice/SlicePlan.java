@@ -107,7 +107,7 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
                 .sorted(Comparator.<Draft>comparingInt(draft -> draft.kept.size()).reversed())
                 .forEach(draft -> place(fresh, draft));
         while (!fresh.isEmpty()) {
-            Draft roomy = roomiest(drafts, fresh.size());
+            Draft roomy = fullestWithRoom(drafts, fresh.size());
             if (roomy != null) {
                 place(fresh, roomy);
             } else {
@@ -136,7 +136,7 @@ record SlicePlan(List<Slice> create, List<Slice> update, List<String> delete) {
     }
 
     /** Returns the fullest slice that has room for the given number of endpoints, or null. */
-    private static @Nullable Draft roomiest(List<Draft> drafts, int more) {
+    private static @Nullable Draft fullestWithRoom(List<Draft> drafts, int more) {
         Draft best = null;
         for (Draft draft : drafts) {
             if (draft.kept.size() + more <= ENDPOINTS_PER_SLICE_MAX

@@ -133,7 +133,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
         ObjectNode endpoint = JsonNodeFactory.instance.objectNode();
         try {
             endpoint.putArray("addresses").add(Cidr.ofAddress(address.path("ip").asString("")).address());
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
         endpoint.putObject("conditions").put("ready", ready);

@@ -44,7 +44,7 @@ final class Graph {
     /** Adds or updates an object, and returns the resulting work. */
     synchronized List<Work> put(Item now) {
         Item before = items.put(now.uid(), now);
-        if (before != null && before.isTiedLike(now)) {
+        if (before != null && before.hasSameOwnership(now)) {
             return List.of(); // the common case, such as a Lease renewal
         }
         List<Work> work = new ArrayList<>(2);
@@ -73,8 +73,8 @@ final class Graph {
     }
 
     private void transitions(@Nullable Item before, Item now, List<Work> work) {
-        if (now.setsDependentsFree()) {
-            if (before == null || !before.setsDependentsFree()) {
+        if (now.orphansDependents()) {
+            if (before == null || !before.orphansDependents()) {
                 work.add(new Release(now.uid()));
             }
         } else if (now.waitsForDependents() && (before == null || !before.waitsForDependents())) {
@@ -155,7 +155,7 @@ final class Graph {
     }
 
     private synchronized @Nullable Work open(Item item) {
-        if (item.setsDependentsFree()) {
+        if (item.orphansDependents()) {
             return new Release(item.uid());
         }
         boolean open = item.waitsForDependents();

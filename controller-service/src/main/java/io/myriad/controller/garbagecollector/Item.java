@@ -27,7 +27,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
     }
 
     /** Whether it is being deleted and its dependents must be orphaned. */
-    boolean setsDependentsFree() {
+    boolean orphansDependents() {
         return deleting && orphan;
     }
 
@@ -56,7 +56,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
     }
 
     /** Whether another version of this object has the same owners, deletion state and GC finalizers. */
-    boolean isTiedLike(Item other) {
+    boolean hasSameOwnership(Item other) {
         return deleting == other.deleting && foreground == other.foreground && orphan == other.orphan
                 && owners.equals(other.owners);
     }

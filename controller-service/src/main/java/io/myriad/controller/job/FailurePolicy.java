@@ -34,7 +34,7 @@ record FailurePolicy(JsonNode rules) {
 
     Verdict judge(Pod pod) {
         JobPod counted = pod.job();
-        JobPod.Ending ending = counted == null ? null : counted.ending();
+        JobPod.Termination ending = counted == null ? null : counted.ending();
         if (ending == null) {
             return Verdict.COUNTED;
         }

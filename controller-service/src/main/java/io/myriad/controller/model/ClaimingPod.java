@@ -19,11 +19,11 @@ import io.myriad.control.events.ObjectReference;
  * @param done whether none of its containers is running or will run
  * @param scheduled whether it is bound to a node
  * @param claims its {@code spec.resourceClaims}
- * @param more the claim that the scheduler created for its extended resources, or empty
+ * @param extendedClaim the claim that the scheduler created for its extended resources, or empty
  */
 public record ClaimingPod(ObjectReference reference, boolean terminating, boolean done, boolean scheduled,
         List<Claim> claims,
-        String more) {
+        String extendedClaim) {
     /**
      * An entry of a pod's {@code spec.resourceClaims}.
      *
@@ -81,8 +81,8 @@ public record ClaimingPod(ObjectReference reference, boolean terminating, boolea
                 names.add(claim.object);
             }
         });
-        if (!more.isEmpty()) {
-            names.add(more);
+        if (!extendedClaim.isEmpty()) {
+            names.add(extendedClaim);
         }
         return names;
     }

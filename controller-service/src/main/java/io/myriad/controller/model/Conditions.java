@@ -4,6 +4,7 @@ import java.time.Instant;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
@@ -30,7 +31,7 @@ public final class Conditions {
 
     /** Removes the condition of a type. Returns whether there was one. */
     public static boolean remove(ObjectNode status, String type) {
-        if (!(status.path("conditions") instanceof tools.jackson.databind.node.ArrayNode conditions)) {
+        if (!(status.path("conditions") instanceof ArrayNode conditions)) {
             return false;
         }
         for (int i = 0; i < conditions.size(); i++) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ending its termination details; null while it runs and after it has been counted
  */
 public record JobPod(boolean tracked, int index, int failures, int ignoredFailures, int restarts,
-        @Nullable Ending ending) {
+        @Nullable Termination ending) {
     /** The tracking finalizer, which keeps a pod until its Job has counted it. */
     public static final String FINALIZER = "batch.kubernetes.io/job-tracking";
     public static final String INDEX = "batch.kubernetes.io/job-completion-index";
@@ -30,7 +30,7 @@ public record JobPod(boolean tracked, int index, int failures, int ignoredFailur
      * @param exits its terminated containers, init containers last
      * @param conditions its conditions
      */
-    public record Ending(Instant time, List<Exit> exits, List<Condition> conditions) {}
+    public record Termination(Instant time, List<Exit> exits, List<Condition> conditions) {}
 
     /** The exit code of a terminated container. */
     public record Exit(String container, int code) {}

@@ -61,7 +61,7 @@ final class JobPodReader {
         return restarts;
     }
 
-    private static JobPod.Ending ending(ObjectView pod, ObjectView status) {
+    private static JobPod.Termination ending(ObjectView pod, ObjectView status) {
         List<JobPod.Exit> exits = new ArrayList<>(1);
         for (String kind : List.of("containerStatuses", "initContainerStatuses")) {
             for (ObjectView container : status.at(kind)) {
@@ -77,7 +77,7 @@ final class JobPodReader {
             conditions.add(new JobPod.Condition(condition.at("type").text(),
                     condition.at("status").text()));
         }
-        return new JobPod.Ending(time(pod, status), List.copyOf(exits), List.copyOf(conditions));
+        return new JobPod.Termination(time(pod, status), List.copyOf(exits), List.copyOf(conditions));
     }
 
     /**

@@ -20,25 +20,25 @@ final class Heartbeats {
     private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
     private final LongSupplier nanoTime;
-    private final long asleepNanos;
-    private final long awayNanos;
-    private final long deafNanos;
-    private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
+    private final long suspendedNanos;
+    private final long unavailableNanos;
+    private final long disconnectedNanos;
+    private final Map<String, Long> heartbeatNanos = new ConcurrentHashMap<>();
     private volatile long awakeNanos;
     /** The time of the latest heartbeat from any node. */
     private volatile long newestNanos;
 
     /**
-     * @param asleepNanos the gap between calls of {@link #awake} from which this process counts as having been
+     * @param suspendedNanos the gap between calls of {@link #awake} from which this process counts as having been
      *         suspended
-     * @param awayNanos the response time from which the API server counts as having been unavailable
-     * @param deafNanos the time without any node's heartbeat from which this process counts as disconnected
+     * @param unavailableNanos the response time from which the API server counts as having been unavailable
+     * @param disconnectedNanos the time without any node's heartbeat from which this process counts as disconnected
      */
-    Heartbeats(LongSupplier nanoTime, long asleepNanos, long awayNanos, long deafNanos) {
+    Heartbeats(LongSupplier nanoTime, long suspendedNanos, long unavailableNanos, long disconnectedNanos) {
         this.nanoTime = nanoTime;
-        this.awayNanos = awayNanos;
-        this.asleepNanos = asleepNanos;
-        this.deafNanos = deafNanos;
+        this.unavailableNanos = unavailableNanos;
+        this.suspendedNanos = suspendedNanos;
+        this.disconnectedNanos = disconnectedNanos;
         this.awakeNanos = nanoTime.getAsLong();
         this.newestNanos = awakeNanos;
     }
@@ -55,7 +55,7 @@ final class Heartbeats {
      */
     private void listen(long now) {
         long silent = now - newestNanos;
-        if (silent >= deafNanos) {
+        if (silent >= disconnectedNanos) {
             newestNanos = now;
             log.info("No node was heard of for {} s, restarting the grace period of all nodes",
                     TimeUnit.NANOSECONDS.toSeconds(silent));
@@ -71,7 +71,7 @@ final class Heartbeats {
         long now = nanoTime.getAsLong();
         long stoodStill = now - awakeNanos;
         awakeNanos = now;
-        if (stoodStill >= asleepNanos) {
+        if (stoodStill >= suspendedNanos) {
             log.info("Process was suspended for {} s, restarting the grace period of all nodes",
                     TimeUnit.NANOSECONDS.toSeconds(stoodStill));
             restart();
@@ -82,16 +82,16 @@ final class Heartbeats {
         long now = nanoTime.getAsLong();
         listen(now);
         newestNanos = now;
-        heardNanos.put(node, now);
+        heartbeatNanos.put(node, now);
     }
 
     /** Returns the nanoseconds since a node's last heartbeat. For an unknown node, the time starts now. */
     long silentNanos(String node) {
         long now = nanoTime.getAsLong();
-        if (now - awakeNanos >= asleepNanos) {
+        if (now - awakeNanos >= suspendedNanos) {
             awake();
         }
-        return now - heardNanos.computeIfAbsent(node, any -> now);
+        return now - heartbeatNanos.computeIfAbsent(node, any -> now);
     }
 
     /**
@@ -102,7 +102,7 @@ final class Heartbeats {
      */
     void answered(long askedNanos, boolean success) {
         long waited = nanoTime.getAsLong() - askedNanos;
-        if (!success || waited >= awayNanos) {
+        if (!success || waited >= unavailableNanos) {
             log.info("API server did not respond for {} s, restarting the grace period of all nodes",
                     TimeUnit.NANOSECONDS.toSeconds(waited));
             restart();
@@ -112,7 +112,7 @@ final class Heartbeats {
     /** Restarts the grace period of all nodes, after a period in which heartbeats could not be observed. */
     void restart() {
         long now = nanoTime.getAsLong();
-        heardNanos.replaceAll((node, heard) -> now);
+        heartbeatNanos.replaceAll((node, heard) -> now);
     }
 
     InformerHandler<String> ofLeases() {
@@ -148,7 +148,7 @@ final class Heartbeats {
 
             @Override
             public void deleted(ObjectKey key, Node last) {
-                heardNanos.remove(key.name());
+                heartbeatNanos.remove(key.name());
             }
         };
     }

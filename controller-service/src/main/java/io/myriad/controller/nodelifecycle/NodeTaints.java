@@ -46,11 +46,12 @@ final class NodeTaints {
         }
         String lost = lostKey(node);
         if (noExecute && !lost.isEmpty()) {
-            wanted.add(new Taint(lost, "", Taint.Effect.NO_EXECUTE, lostSince(node, now)));
+            wanted.add(new Taint(lost, "", Taint.Effect.NO_EXECUTE, noExecuteSince(node, now)));
         }
         List<Taint> result = new ArrayList<>();
         for (Taint there : node.taints()) {
-            boolean ours = there.effect() == Taint.Effect.NO_SCHEDULE && OURS.contains(there.key()) || marksLost(there);
+            boolean ours = there.effect() == Taint.Effect.NO_SCHEDULE && OURS.contains(there.key())
+                    || isNodeNoExecuteTaint(there);
             if (!ours || wanted.stream().anyMatch(there::matches)) {
                 result.add(there);
             }
@@ -67,17 +68,17 @@ final class NodeTaints {
      * Returns when the node got its not-ready or unreachable NoExecute taint. Swapping one for the other keeps this
      * time, so toleration periods continue.
      */
-    private static Instant lostSince(Node node, Instant now) {
+    private static Instant noExecuteSince(Node node, Instant now) {
         for (Taint taint : node.taints()) {
             Instant added = taint.timeAdded();
-            if (marksLost(taint) && added != null) {
+            if (isNodeNoExecuteTaint(taint) && added != null) {
                 return added;
             }
         }
         return now;
     }
 
-    private static boolean marksLost(Taint taint) {
+    private static boolean isNodeNoExecuteTaint(Taint taint) {
         return taint.effect() == Taint.Effect.NO_EXECUTE
                 && (taint.key().equals(NOT_READY) || taint.key().equals(UNREACHABLE));
     }
@@ -101,6 +102,6 @@ final class NodeTaints {
 
     /** Whether the node already has the not-ready or unreachable NoExecute taint. */
     static boolean markedLost(Node node) {
-        return node.taints().stream().anyMatch(NodeTaints::marksLost);
+        return node.taints().stream().anyMatch(NodeTaints::isNodeNoExecuteTaint);
     }
 }

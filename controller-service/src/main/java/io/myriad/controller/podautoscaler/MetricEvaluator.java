@@ -218,7 +218,7 @@ final class MetricEvaluator {
     }
 
     /** Whether there is an Object or External metric. Only those can scale a workload up from zero. */
-    static boolean canWake(Iterable<JsonNode> metrics) {
+    static boolean canScaleFromZero(Iterable<JsonNode> metrics) {
         for (JsonNode metric : metrics) {
             if (List.of("Object", "External").contains(metric.path("type").asString(""))) {
                 return true;

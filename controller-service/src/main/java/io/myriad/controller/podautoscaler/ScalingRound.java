@@ -44,19 +44,19 @@ final class ScalingRound {
             AutoscalerOptions options, AutoscalerMetrics counts) {}
 
     /** Aborts a reconciliation whose failure has already been recorded in the status and in events. */
-    private static final class EndOfRound extends Exception {
+    private static final class SyncAbortedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final Fault fault;
 
-        EndOfRound(Fault fault) {
+        SyncAbortedException(Fault fault) {
             super(null, null, false, false);
             this.fault = fault;
         }
     }
 
     /** The desired replicas and the reason for rescaling. */
-    private record Wanted(int replicas, String reason) {}
+    private record Desired(int replicas, String reason) {}
 
     private final Tools tools;
     private final ObjectReference autoscaler;
@@ -92,7 +92,7 @@ final class ScalingRound {
                     "the HPA controller was able to get the target's current scale");
             history = history == null ? new ScalingHistory(current, now) : history;
             Range range = new Range(spec.path("minReplicas").asInt(1), spec.path("maxReplicas").asInt(1), current);
-            Wanted wanted = wanted(range, scale, history);
+            Desired wanted = wanted(range, scale, history);
             boolean rescale = wanted.replicas != current;
             if (rescale) {
                 update(path, scale, wanted, current);
@@ -102,14 +102,14 @@ final class ScalingRound {
             }
             report(current, wanted.replicas);
             tools.counts.reconciled(wanted.replicas - current, Fault.NONE, start);
-        } catch (EndOfRound end) {
-            tools.counts.reconciled(0, end.fault, start);
+        } catch (SyncAbortedException e) {
+            tools.counts.reconciled(0, e.fault, start);
             return history;
         }
         return history;
     }
 
-    private ApiPath scalePath(JsonNode target) throws EndOfRound {
+    private ApiPath scalePath(JsonNode target) throws SyncAbortedException {
         GroupVersionKind kind = GroupVersionKind.of(target.path("apiVersion").asString(""),
                 target.path("kind").asString(""));
         Discovery.ApiResource resource = tools.discovery.find(kind);
@@ -119,7 +119,7 @@ final class ScalingRound {
         return ApiPath.of(resource.name()).in(namespace).named(target.path("name").asString("")).sub("scale");
     }
 
-    private ObjectNode scale(ApiPath path) throws EndOfRound {
+    private ObjectNode scale(ApiPath path) throws SyncAbortedException {
         try {
             return tools.client.get(path);
         } catch (StatusException e) {
@@ -127,28 +127,29 @@ final class ScalingRound {
         }
     }
 
-    private EndOfRound noScale(String why) {
+    private SyncAbortedException noScale(String why) {
         warn("FailedGetScale", why);
         condition(ABLE_TO_SCALE, false, "FailedGetScale",
                 "the HPA controller was unable to get the target's current scale: " + why);
-        return new EndOfRound(Fault.INTERNAL);
+        return new SyncAbortedException(Fault.INTERNAL);
     }
 
-    private Wanted wanted(Range range, ObjectNode scale, ScalingHistory history) throws EndOfRound {
+    private Desired wanted(Range range, ObjectNode scale, ScalingHistory history) throws SyncAbortedException {
         int current = range.current();
         boolean wasScaledToZero = Conditions.isTrue(status, SCALED_TO_ZERO);
-        if (current == 0 && !(wasScaledToZero && (range.min() != 0 || MetricEvaluator.canWake(spec.path("metrics"))))) {
+        if (current == 0
+                && !(wasScaledToZero && (range.min() != 0 || MetricEvaluator.canScaleFromZero(spec.path("metrics"))))) {
             condition(SCALING_ACTIVE, false, "ScalingDisabled",
                     "scaling is disabled since the replica count of the target is zero");
-            return new Wanted(0, "");
+            return new Desired(0, "");
         }
         if (current > range.max()) {
-            return new Wanted(range.max(), "Current number of replicas above Spec.MaxReplicas");
+            return new Desired(range.max(), "Current number of replicas above Spec.MaxReplicas");
         }
         if (current != 0 && current < range.min()) {
-            return new Wanted(range.min(), BELOW_MINIMUM);
+            return new Desired(range.min(), BELOW_MINIMUM);
         }
-        Wanted asked = byMetrics(current, scale);
+        Desired asked = byMetrics(current, scale);
         JsonNode behavior = spec.path("behavior");
         Decision decision = behavior.isObject()
                 ? history.decide(asked.replicas, range, behavior, tools.options.downscaleStabilization(), now)
@@ -156,13 +157,13 @@ final class ScalingRound {
         condition(ABLE_TO_SCALE, true, decision.able().reason(), decision.able().message());
         condition(SCALING_LIMITED, decision.limited(), decision.limit().reason(), decision.limit().message());
         if (current == 0 && decision.replicas() < range.min()) {
-            return new Wanted(range.min(), asked.reason.isEmpty() ? BELOW_MINIMUM : asked.reason);
+            return new Desired(range.min(), asked.reason.isEmpty() ? BELOW_MINIMUM : asked.reason);
         }
-        return new Wanted(decision.replicas(), asked.reason);
+        return new Desired(decision.replicas(), asked.reason);
     }
 
     /** Returns the highest replica count that any metric proposes. Failed metrics only prevent scaling down. */
-    private Wanted byMetrics(int current, ObjectNode scale) throws EndOfRound {
+    private Desired byMetrics(int current, ObjectNode scale) throws SyncAbortedException {
         JsonNode metrics = spec.path("metrics");
         MetricEvaluator evaluator = evaluator(current, scale);
         Evaluation highest = null;
@@ -200,10 +201,10 @@ final class ScalingRound {
         String reason = highest.replicas() > current
                 ? highest.description() + " above target"
                 : highest.replicas() < current ? "All metrics below target" : "";
-        return new Wanted(highest.replicas(), reason);
+        return new Desired(highest.replicas(), reason);
     }
 
-    private MetricEvaluator evaluator(int current, ObjectNode scale) throws EndOfRound {
+    private MetricEvaluator evaluator(int current, ObjectNode scale) throws SyncAbortedException {
         String selector = scale.path("status").path("selector").asString("");
         List<ScaledPod> pods;
         try {
@@ -218,14 +219,14 @@ final class ScalingRound {
                 scale.path("status").path("replicas").asInt(0));
     }
 
-    private EndOfRound noReplicas(int current, String why) {
+    private SyncAbortedException noReplicas(int current, String why) {
         return noReplicas(current, why, Fault.INTERNAL);
     }
 
-    private EndOfRound noReplicas(int current, String why, Fault fault) {
+    private SyncAbortedException noReplicas(int current, String why, Fault fault) {
         report(current, status.path("desiredReplicas").asInt(0));
         warn("FailedComputeMetricsReplicas", why);
-        return new EndOfRound(fault);
+        return new SyncAbortedException(fault);
     }
 
     private Tolerance tolerance() {
@@ -237,7 +238,7 @@ final class ScalingRound {
         return own.isString() ? Quantity.parse(own.asString()).amount().doubleValue() : tools.options.tolerance();
     }
 
-    private void update(ApiPath path, ObjectNode scale, Wanted wanted, int current) throws EndOfRound {
+    private void update(ApiPath path, ObjectNode scale, Desired wanted, int current) throws SyncAbortedException {
         ObjectNode latest = scale;
         for (int attempt = 1;; attempt++) {
             latest.withObjectProperty("spec").put("replicas", wanted.replicas);
@@ -251,7 +252,7 @@ final class ScalingRound {
                     condition(ABLE_TO_SCALE, false, "FailedUpdateScale",
                             "the HPA controller was unable to update the target scale: " + e.getMessage());
                     report(current, status.path("desiredReplicas").asInt(0));
-                    throw new EndOfRound(Fault.INTERNAL);
+                    throw new SyncAbortedException(Fault.INTERNAL);
                 }
                 latest = scale(path);
             }
@@ -263,7 +264,7 @@ final class ScalingRound {
     }
 
     private void noteScaledToZero(Range range, int replicas) {
-        if (replicas == 0 && range.min() == 0 && MetricEvaluator.canWake(spec.path("metrics"))) {
+        if (replicas == 0 && range.min() == 0 && MetricEvaluator.canScaleFromZero(spec.path("metrics"))) {
             condition(SCALED_TO_ZERO, true, SCALED_TO_ZERO, "the HPA controller scaled the workload to zero");
         } else {
             condition(SCALED_TO_ZERO, false, "NotScaledToZero",

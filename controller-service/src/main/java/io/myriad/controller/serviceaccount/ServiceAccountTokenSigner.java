@@ -34,8 +34,8 @@ final class ServiceAccountTokenSigner {
                 default -> throw new IllegalArgumentException(
                         key.getAlgorithm() + " keys are not supported for signing tokens");
             };
-        } catch (JOSEException unusable) {
-            throw new IllegalArgumentException("cannot sign tokens with this key: " + unusable.getMessage(), unusable);
+        } catch (JOSEException e) {
+            throw new IllegalArgumentException("cannot sign tokens with this key: " + e.getMessage(), e);
         }
         this.header = new JWSHeader(key instanceof RSAPrivateKey
                 ? JWSAlgorithm.RS256
@@ -49,8 +49,8 @@ final class ServiceAccountTokenSigner {
                 .claim(CLAIM + "service-account.uid", accountUid).build());
         try {
             token.sign(signer);
-        } catch (JOSEException failure) {
-            throw new IllegalStateException("failed to sign a token", failure);
+        } catch (JOSEException e) {
+            throw new IllegalStateException("failed to sign a token", e);
         }
         return token.serialize();
     }

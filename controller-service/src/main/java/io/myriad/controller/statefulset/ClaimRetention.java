@@ -13,18 +13,18 @@ import io.myriad.controller.model.Pod;
  * A StatefulSet's {@code persistentVolumeClaimRetentionPolicy}. It is implemented with owner references: the garbage
  * collector deletes a claim that is owned by the StatefulSet, or by a pod that is being scaled down.
  *
- * @param withSet whether {@code whenDeleted} is Delete
- * @param withPod whether {@code whenScaled} is Delete
+ * @param whenDeleted whether {@code whenDeleted} is Delete
+ * @param whenScaled whether {@code whenScaled} is Delete
  */
-record ClaimRetention(boolean withSet, boolean withPod) {
+record ClaimRetention(boolean whenDeleted, boolean whenScaled) {
     static ClaimRetention of(JsonNode policy) {
         return new ClaimRetention(policy.path("whenDeleted").asString("").equals("Delete"),
                 policy.path("whenScaled").asString("").equals("Delete"));
     }
 
     /** Whether a claim is stale: still owned by a previous pod of this name, and about to be garbage-collected. */
-    boolean leftover(List<OwnerReference> owners, String pod) {
-        return withPod && owners.stream().anyMatch(owner -> isPod(owner, pod));
+    boolean isStale(List<OwnerReference> owners, String pod) {
+        return whenScaled && owners.stream().anyMatch(owner -> isPod(owner, pod));
     }
 
     /**
@@ -47,7 +47,7 @@ record ClaimRetention(boolean withSet, boolean withPod) {
             byPod |= owner.uid().equals(pod.meta().uid());
             controlled &= owner.controller() || !isSet && !isPod(owner, pod.meta().name());
         }
-        if (contested(owners, set, pod)) {
+        if (hasUnexpectedController(owners, set, pod)) {
             return !bySet && !byPod;
         }
         return controlled && bySet == wantsSet(condemned) && byPod == wantsPod(condemned);
@@ -57,7 +57,7 @@ record ClaimRetention(boolean withSet, boolean withPod) {
     List<OwnerReference> owners(List<OwnerReference> owners, ObjectReference set, Pod pod, boolean condemned) {
         List<OwnerReference> wanted = new ArrayList<>(owners);
         wanted.removeIf(owner -> isSet(owner, set) || isPod(owner, pod.meta().name()));
-        if (!contested(owners, set, pod)) {
+        if (!hasUnexpectedController(owners, set, pod)) {
             if (wantsSet(condemned)) {
                 wanted.add(controller(set));
             }
@@ -70,21 +70,21 @@ record ClaimRetention(boolean withSet, boolean withPod) {
 
     /** Returns the owner references of a new claim. */
     List<OwnerReference> owners(ObjectReference set) {
-        return withSet ? List.of(controller(set)) : List.of();
+        return whenDeleted ? List.of(controller(set)) : List.of();
     }
 
     /** Whether another controller owns the claim, so that this policy cannot be applied. */
-    boolean contested(List<OwnerReference> owners, ObjectReference set, Pod pod) {
-        return (withSet || withPod) && owners.stream().anyMatch(
+    boolean hasUnexpectedController(List<OwnerReference> owners, ObjectReference set, Pod pod) {
+        return (whenDeleted || whenScaled) && owners.stream().anyMatch(
                 owner -> owner.controller() && !isSet(owner, set) && !isPod(owner, pod.meta().name()));
     }
 
     private boolean wantsSet(boolean condemned) {
-        return withSet && !(withPod && condemned);
+        return whenDeleted && !(whenScaled && condemned);
     }
 
     private boolean wantsPod(boolean condemned) {
-        return withPod && condemned;
+        return whenScaled && condemned;
     }
 
     private static OwnerReference controller(ObjectReference owner) {

@@ -46,9 +46,9 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
     }
 
     @Override
-    public boolean leftover(int ordinal) {
+    public boolean isStale(int ordinal) {
         return existing(ordinal).stream()
-                .anyMatch(claim -> set.retention().leftover(claim.meta().owners(), set.podName(ordinal)));
+                .anyMatch(claim -> set.retention().isStale(claim.meta().owners(), set.podName(ordinal)));
     }
 
     @Override
@@ -131,7 +131,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
     /** Updates the owner references of a pod's claims to match the retention policy. */
     void mend(Pod pod) {
         for (CachedObject claim : existing(set.ordinal(pod))) {
-            if (set.retention().contested(claim.meta().owners(), owner, pod)) {
+            if (set.retention().hasUnexpectedController(claim.meta().owners(), owner, pod)) {
                 access.recorder.record(Event.warning(owner, "ConflictingController", "PersistentVolumeClaim "
                         + claim.meta().name() + " has a conflicting OwnerReference that acts as a manging controller,"
                         + " the retention policy is ignored for this claim"));

@@ -30,7 +30,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
     /** The state of pods' claims, as needed for planning. */
     interface ClaimStates {
         /** Whether the pod with this ordinal has a stale claim, which is about to be deleted with its previous pod. */
-        boolean leftover(int ordinal);
+        boolean isStale(int ordinal);
 
         /** Whether the owner references of the pod's claims match the retention policy. */
         boolean fit(Pod pod);
@@ -95,7 +95,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
         private boolean keep(int ordinal) {
             Pod pod = replicas.get(ordinal);
             if (pod == null) {
-                if (!claims.leftover(ordinal)) {
+                if (!claims.isStale(ordinal)) {
                     plan.missing.add(ordinal);
                 }
                 return false;

@@ -47,7 +47,7 @@ class StatefulSetPlanTest {
     private static StatefulSetPlan.ClaimStates claims(Integer... leftovers) {
         return new StatefulSetPlan.ClaimStates() {
             @Override
-            public boolean leftover(int ordinal) {
+            public boolean isStale(int ordinal) {
                 return Set.of(leftovers).contains(ordinal);
             }
 

@@ -19,10 +19,11 @@ sealed interface ContainerState {
     /**
      * The container is waiting to start or restart.
      *
-     * @param alone whether the containers that the behavior does not apply to run in the meantime
+     * @param othersRunning whether the containers that the behavior does not apply to run in the meantime
      * @param message builds the status message for a container
      */
-    record Waiting(String reason, boolean alone, Function<Container, String> message) implements ContainerState {
+    record Waiting(String reason, boolean othersRunning,
+            Function<Container, String> message) implements ContainerState {
         Waiting(String reason) {
             this(reason, false, container -> "");
         }

@@ -75,7 +75,7 @@ final class PodAddresses {
             Cidr range = ranges.getFirst();
             BigInteger offset = single.first().subtract(range.first());
             return range.contains(single) && offset.compareTo(BigInteger.valueOf(size)) < 0 ? offset.intValue() : -1;
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException e) {
             return -1;
         }
     }

@@ -36,9 +36,9 @@ final class PodContainers {
 
     private final PodWorker worker;
     private State state = State.CREATING;
-    private Instant begun = Instant.EPOCH;
+    private Instant sandboxCreated = Instant.EPOCH;
     /** Time of the last readiness transition. */
-    private Instant turned = Instant.EPOCH;
+    private Instant lastTransition = Instant.EPOCH;
     private ContainerState containers = CREATING;
     private ContainerState.@Nullable Terminated last;
     private int restarts;
@@ -49,11 +49,11 @@ final class PodContainers {
      */
     private boolean initializing;
     /** Whether a lookup of the pod's referenced objects is in flight. */
-    private boolean looking;
+    private boolean lookupInFlight;
     /** The last message about a missing referenced object. */
     private String missingObject = "";
     /** The start time of each ephemeral container. */
-    private List<Instant> debugging = List.of();
+    private List<Instant> ephemeralStartTimes = List.of();
     private TimingWheel.@Nullable Timer timer;
 
     PodContainers(PodWorker worker) {
@@ -70,7 +70,7 @@ final class PodContainers {
 
     /** Whether the pod has a sandbox, and thus an IP. */
     boolean haveSandbox() {
-        return !begun.equals(Instant.EPOCH);
+        return !sandboxCreated.equals(Instant.EPOCH);
     }
 
     boolean haveFailed() {
@@ -83,19 +83,20 @@ final class PodContainers {
 
     /** Returns a snapshot of the containers' state. */
     PodRun.Containers now() {
-        return new PodRun.Containers(begun, turned, initializing, containers, last, restarts, debugging);
+        return new PodRun.Containers(sandboxCreated, lastTransition, initializing, containers, last, restarts,
+                ephemeralStartTimes);
     }
 
     /** Records the time of a readiness transition. */
-    void turn() {
-        turned = clock();
+    void recordTransition() {
+        lastTransition = clock();
     }
 
     // ---- starting
 
     /** Creates the containers of a pod that is new on the node. */
     void create() {
-        turned = worker.accepted();
+        lastTransition = worker.accepted();
         containers = creating();
         long delay = context().profile().podStartMillis();
         if (delay > 0) {
@@ -113,19 +114,19 @@ final class PodContainers {
     /** Adopts running containers that an earlier process started. */
     void adopt(PodView pod) {
         state = State.RUNNING;
-        begun = Timestamps.ofSeconds(pod.startedMillis() / 1_000);
-        turned = begun;
+        sandboxCreated = Timestamps.ofSeconds(pod.startedMillis() / 1_000);
+        lastTransition = sandboxCreated;
         long ran = clock().toEpochMilli() - pod.startedMillis();
-        containers = new ContainerState.Running(begun, Timeline.health(spec().behavior(), ran), 0);
+        containers = new ContainerState.Running(sandboxCreated, Timeline.health(spec().behavior(), ran), 0);
         restarts = pod.restartCount();
-        debugging = spec().ephemeralContainers().stream().map(container -> begun).toList();
+        ephemeralStartTimes = spec().ephemeralContainers().stream().map(container -> sandboxCreated).toList();
         plan(ran);
     }
 
     /** Restarts containers that were waiting for a restart when an earlier process exited. */
     void restartAfter(int before) {
-        begun = worker.accepted();
-        turned = begun;
+        sandboxCreated = worker.accepted();
+        lastTransition = sandboxCreated;
         restarts = before;
         containers = ended(Math.max(0, spec().behavior().exitCode()));
         restart();
@@ -135,10 +136,10 @@ final class PodContainers {
     private void start() {
         if (spec().references().isEmpty()) {
             start(null);
-        } else if (!looking) {
-            looking = true;
+        } else if (!lookupInFlight) {
+            lookupInFlight = true;
             context().objects().check(worker.kubelet().index, spec().references(), missing -> {
-                looking = false;
+                lookupInFlight = false;
                 if (state != State.RUNNING && state != State.ENDED) {
                     worker.guard(guarded -> start(missing));
                 }
@@ -159,20 +160,20 @@ final class PodContainers {
         }
         Behavior.Fault fault = spec().behavior().fault();
         if (!haveSandbox() || initializing) {
-            begun = clock();
+            sandboxCreated = clock();
             Container first = spec().blockingInitContainer();
-            if (first != null && first.equals(spec().refusedInitContainer())) {
+            if (first != null && first.equals(spec().initContainerWithInvalidImage())) {
                 spec().initContainersBefore(first)
                         .forEach(container -> events().started(pod(), "initContainers", container));
                 initializing = true;
-                refuseImage("initContainers", first);
+                holdForInvalidImage("initContainers", first);
                 return;
             }
             boolean hangs = fault == Behavior.Fault.INIT_HANGS;
             if ((hangs || fault == Behavior.Fault.INIT) && first != null) {
                 initializing = true;
                 events().started(pod(), "initContainers", first);
-                containers = new ContainerState.Running(begun, ContainerState.Health.UNREADY, 0);
+                containers = new ContainerState.Running(sandboxCreated, ContainerState.Health.UNREADY, 0);
                 if (hangs) {
                     state = State.HELD;
                     worker.report();
@@ -194,7 +195,7 @@ final class PodContainers {
             failPull();
         } else if (fault == Behavior.Fault.IMAGE_NAME) {
             startOthers();
-            spec().behaving().forEach(container -> refuseImage(CONTAINERS, container));
+            spec().affectedContainers().forEach(container -> holdForInvalidImage(CONTAINERS, container));
         } else if (missing != null) {
             hold(new ContainerState.Waiting("CreateContainerConfigError", false, container -> missing.message()),
                     "Failed", missing.message());
@@ -210,9 +211,9 @@ final class PodContainers {
         state = State.RUNNING;
         containers = new ContainerState.Running(now, Timeline.health(spec().behavior(), 0), 0);
         if (areReady()) {
-            turned = now;
+            lastTransition = now;
         }
-        spec().behaving().forEach(container -> events().started(pod(), CONTAINERS, container));
+        spec().affectedContainers().forEach(container -> events().started(pod(), CONTAINERS, container));
         tellUnready();
         startEphemeral();
         worker.report();
@@ -221,9 +222,9 @@ final class PodContainers {
 
     /** Starts the containers that the behavior does not apply to, unless they already run. */
     private void startOthers() {
-        boolean run = restarts > 0 || containers instanceof ContainerState.Waiting waiting && waiting.alone();
+        boolean run = restarts > 0 || containers instanceof ContainerState.Waiting waiting && waiting.othersRunning();
         if (!run) {
-            spec().others().forEach(container -> events().started(pod(), CONTAINERS, container));
+            spec().unaffectedContainers().forEach(container -> events().started(pod(), CONTAINERS, container));
         }
     }
 
@@ -245,9 +246,9 @@ final class PodContainers {
     }
 
     /** Holds the pod in InvalidImageName until its image is changed. */
-    private void refuseImage(String list, Container refused) {
+    private void holdForInvalidImage(String list, Container refused) {
         state = State.HELD;
-        events().imageRefused(pod(), list, refused);
+        events().invalidImageName(pod(), list, refused);
         containers = new ContainerState.Waiting("InvalidImageName", true,
                 container -> ImageName.problem(container.image()));
         worker.report();
@@ -274,23 +275,23 @@ final class PodContainers {
     /** Starts newly added ephemeral containers. */
     void startEphemeral() {
         List<Container> wanted = spec().ephemeralContainers();
-        if (wanted.size() > debugging.size()) {
-            List<Instant> all = new ArrayList<>(debugging);
-            for (Container container : wanted.subList(debugging.size(), wanted.size())) {
+        if (wanted.size() > ephemeralStartTimes.size()) {
+            List<Instant> all = new ArrayList<>(ephemeralStartTimes);
+            for (Container container : wanted.subList(ephemeralStartTimes.size(), wanted.size())) {
                 events().started(pod(), "ephemeralContainers", container);
                 all.add(clock());
             }
-            debugging = List.copyOf(all);
+            ephemeralStartTimes = List.copyOf(all);
         }
     }
 
     // ---- changes
 
     /** Applies a changed behavior to running containers. */
-    void behave() {
+    void applyBehavior() {
         if (containers instanceof ContainerState.Running running) {
             long ran = clock().toEpochMilli() - running.started().toEpochMilli();
-            turnTo(running, Timeline.health(spec().behavior(), ran), 0);
+            transitionTo(running, Timeline.health(spec().behavior(), ran), 0);
             plan(ran);
         }
     }
@@ -337,19 +338,19 @@ final class PodContainers {
                 }
             }
             case Timeline.ProbeFailure failure -> failProbe(running, failure);
-            case Timeline.Turn turn -> {
+            case Timeline.ReadinessChange turn -> {
                 int failures = behavior.fault() == Behavior.Fault.LIVENESS ? running.failures() : 0;
-                turnTo(running, Timeline.health(behavior, turn.at()), failures);
+                transitionTo(running, Timeline.health(behavior, turn.at()), failures);
                 worker.report();
                 plan(turn.at());
             }
         }
     }
 
-    private void turnTo(ContainerState.Running running, ContainerState.Health health, int failures) {
+    private void transitionTo(ContainerState.Running running, ContainerState.Health health, int failures) {
         containers = new ContainerState.Running(running.started(), health, failures);
         if (areReady() != running.ready()) {
-            turned = clock();
+            lastTransition = clock();
             tellUnready();
         }
     }
@@ -394,7 +395,7 @@ final class PodContainers {
             return;
         }
         if (areReady()) {
-            turned = clock();
+            lastTransition = clock();
         }
         state = State.CRASHED;
         containers = ended;
@@ -409,7 +410,7 @@ final class PodContainers {
         String list = initializing ? "initContainers" : "containers";
         Container first = spec().blockingInitContainer();
         String name = pod().name() + '_' + pod().namespace() + '(' + pod().uid() + ')';
-        for (Container container : initializing && first != null ? List.of(first) : spec().behaving()) {
+        for (Container container : initializing && first != null ? List.of(first) : spec().affectedContainers()) {
             events().restartPaused(pod(), list, container, name);
         }
         if (containers instanceof ContainerState.Terminated ended) {
@@ -446,14 +447,14 @@ final class PodContainers {
             finish(ended(ContainerState.KILLED));
         } else {
             close();
-            turned = clock();
+            lastTransition = clock();
             worker.report();
         }
     }
 
     private void finish(ContainerState.Terminated ended) {
         close();
-        turned = clock();
+        lastTransition = clock();
         containers = ended;
         worker.ended();
         worker.report();
@@ -474,7 +475,7 @@ final class PodContainers {
     /** Marks the containers of a deleted pod as stopped. Those that were running get the signal's exit code. */
     void stopped(int exitCode) {
         close();
-        turned = clock();
+        lastTransition = clock();
         if (containers instanceof ContainerState.Running) {
             containers = ended(exitCode);
         } else if (last != null && containers instanceof ContainerState.Waiting) {

@@ -45,14 +45,14 @@ record PodEvents(NodeApi api, String node) {
 
     /** Records a probe failure. */
     void unhealthy(PodView pod, Probe probe, String address) {
-        for (Container one : pod.spec().behaving()) {
+        for (Container one : pod.spec().affectedContainers()) {
             event(pod, CONTAINERS, one, EventType.WARNING, "Unhealthy", probe.failure(address));
         }
     }
 
     /** Records that containers are killed because a probe reached its failure threshold. */
     void killed(PodView pod, Probe probe, boolean restart) {
-        for (Container one : pod.spec().behaving()) {
+        for (Container one : pod.spec().affectedContainers()) {
             event(pod, CONTAINERS, one, EventType.NORMAL, "Killing", "Container " + one.name() + " failed "
                     + probe.kind().text.toLowerCase(Locale.ROOT) + " probe" + (restart ? ", will be restarted" : ""));
         }
@@ -72,13 +72,13 @@ record PodEvents(NodeApi api, String node) {
     }
 
     /** Records an invalid image name. */
-    void imageRefused(PodView pod, String list, Container container) {
+    void invalidImageName(PodView pod, String list, Container container) {
         event(pod, list, container, EventType.WARNING, "InspectFailed", ImageName.problem(container.image()));
         event(pod, list, container, EventType.WARNING, "Failed", "Error: InvalidImageName");
     }
 
     void pullFailed(PodView pod) {
-        for (Container one : pod.spec().behaving()) {
+        for (Container one : pod.spec().affectedContainers()) {
             event(pod, CONTAINERS, one, EventType.NORMAL, "Pulling", "Pulling image \"" + one.image() + '"');
             event(pod, CONTAINERS, one, EventType.WARNING, "Failed",
                     "Failed to pull image \"" + one.image() + "\": " + pullError(one));
@@ -87,7 +87,7 @@ record PodEvents(NodeApi api, String node) {
     }
 
     void pullPaused(PodView pod) {
-        for (Container one : pod.spec().behaving()) {
+        for (Container one : pod.spec().affectedContainers()) {
             event(pod, CONTAINERS, one, EventType.NORMAL, "BackOff", "Back-off pulling image \"" + one.image() + '"');
         }
         failed(pod, "ImagePullBackOff");

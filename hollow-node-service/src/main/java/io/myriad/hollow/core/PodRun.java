@@ -50,7 +50,7 @@ record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int
         }
         ContainerState state = containers.state();
         if (pod.spec().behavior().appliesTo(container)
-                || state instanceof ContainerState.Waiting waiting && !waiting.alone()) {
+                || state instanceof ContainerState.Waiting waiting && !waiting.othersRunning()) {
             return state;
         }
         return hasEnded()

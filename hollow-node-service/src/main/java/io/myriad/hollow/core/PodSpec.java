@@ -37,12 +37,12 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
     }
 
     /** Returns the containers that the pod's behavior applies to. */
-    List<Container> behaving() {
+    List<Container> affectedContainers() {
         return behavior.container().isEmpty() ? containers : containers.stream().filter(behavior::appliesTo).toList();
     }
 
     /** Returns the containers that the pod's behavior does not apply to; they run normally. */
-    List<Container> others() {
+    List<Container> unaffectedContainers() {
         return behavior.container().isEmpty()
                 ? List.of()
                 : containers.stream().filter(container -> !behavior.appliesTo(container)).toList();
@@ -50,7 +50,7 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
 
     /** Returns the init container with an invalid image name, or null. */
     @Nullable
-    Container refusedInitContainer() {
+    Container initContainerWithInvalidImage() {
         return behavior.fault() != Behavior.Fault.IMAGE_NAME
                 ? null
                 : initContainers.stream().filter(behavior::appliesTo).findFirst().orElse(null);
@@ -62,7 +62,7 @@ record PodSpec(List<Container> containers, List<Container> initContainers, List<
      */
     @Nullable
     Container blockingInitContainer() {
-        Container refused = refusedInitContainer();
+        Container refused = initContainerWithInvalidImage();
         return refused != null
                 ? refused
                 : initContainers.stream().filter(container -> !container.sidecar()).findFirst().orElse(null);

@@ -42,12 +42,13 @@ public final class PodViewReader {
                     "spec.ephemeralContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME));
 
     /** The values derived from a pod's spec and annotations. */
-    private record Wanted(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruled, String problem) {}
+    private record ParsedSpec(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruleAnnotations,
+            String problem) {}
 
     private final Cache<Object, Object> shared = Caches.withMaximumWeight(SHARED_BYTES_MAX,
             (key, value) -> value.toString().length());
 
-    private final SharedParts<Wanted> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
+    private final SharedParts<ParsedSpec> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
     private final BehaviorRules rules;
 
     /** Creates a reader that applies the given behavior rules to new pods. */
@@ -77,25 +78,25 @@ public final class PodViewReader {
             conditions.putIfAbsent(condition.at("type").text(), condition.at("status").text());
         }
         long acceptedMillis = millis(status.at("startTime"));
-        Wanted wanted;
+        ParsedSpec parsed;
         try {
-            wanted = wanted(object, pod, acceptedMillis == 0);
+            parsed = parseSpec(object, pod, acceptedMillis == 0);
         } catch (RuntimeException | Error e) {
             log.error("Failed to read pod {}/{}", metadata.at("namespace").text(), metadata.at("name").text(), e);
-            wanted = new Wanted(PodSpec.EMPTY, null, null, e.toString());
+            parsed = new ParsedSpec(PodSpec.EMPTY, null, null, e.toString());
         }
         return new PodView(metadata.at("uid").text(), share(metadata.at("namespace").text()),
-                metadata.at("name").text(), metadata.at("generation").integer(), wanted.spec,
+                metadata.at("name").text(), metadata.at("generation").integer(), parsed.spec,
                 tokenVolume(spec.at("volumes")), share(gateProblem(spec.at("readinessGates"), conditions)),
                 metadata.at("deletionTimestamp").isPresent(), metadata.at("deletionGracePeriodSeconds").integer(),
                 share(status.at("phase").text()), status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0,
                 restartCount, "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")),
-                wanted.ruled, wanted.commands, wanted.problem);
+                parsed.ruleAnnotations, parsed.commands, parsed.problem);
     }
 
     /** @param isNew whether behavior rules apply to the pod */
-    private Wanted wanted(ObjectBytes object, ObjectView pod, boolean isNew) {
-        Wanted common = specs.of(object);
+    private ParsedSpec parseSpec(ObjectBytes object, ObjectView pod, boolean isNew) {
+        ParsedSpec common = specs.of(object);
         PodCommands commands = common.commands;
         boolean needsMetadata = commands != null && !commands.fields().isEmpty();
         boolean appliesRules = isNew && !rules.isEmpty();
@@ -110,11 +111,12 @@ public final class PodViewReader {
             spec = share(
                     PodSpecReader.read(tree, own instanceof ObjectNode all ? all.deepCopy().setAll(ruled) : ruled));
         }
-        return new Wanted(spec, commands != null && needsMetadata ? commands.withMetadata(tree) : commands, ruled, "");
+        return new ParsedSpec(spec, commands != null && needsMetadata ? commands.withMetadata(tree) : commands, ruled,
+                "");
     }
 
-    private Wanted sharedSpec(JsonNode pod) {
-        return new Wanted(share(PodSpecReader.read(pod, pod.path("metadata").path("annotations"))),
+    private ParsedSpec sharedSpec(JsonNode pod) {
+        return new ParsedSpec(share(PodSpecReader.read(pod, pod.path("metadata").path("annotations"))),
                 PodCommands.of(pod), null, "");
     }
 

@@ -136,7 +136,7 @@ final class PodWorker {
             }
             pod = commands.complete(original);
             if (isRunning()) {
-                containers.behave();
+                containers.applyBehavior();
             }
         });
     }
@@ -241,7 +241,7 @@ final class PodWorker {
         if (state == State.REMOVING) {
             writes.delete();
         } else if (isRunning() && runsAsKnown()) {
-            containers.turn();
+            containers.recordTransition();
             write(() -> PodStatuses.readiness(pod, now()));
         } else {
             report();
@@ -268,7 +268,7 @@ final class PodWorker {
             case CRASHED -> containers.areInitializing() ? "Pending" : "Running";
             case RUNNING -> "Running";
             case ENDED -> failure != null || containers.haveFailed()
-                    || signalExitCode != 0 && !pod.spec().others().isEmpty() ? "Failed" : "Succeeded";
+                    || signalExitCode != 0 && !pod.spec().unaffectedContainers().isEmpty() ? "Failed" : "Succeeded";
         };
     }
 
@@ -356,7 +356,7 @@ final class PodWorker {
             containers.startEphemeral();
             if (!was.behavior().equals(wanted.behavior())) {
                 reportInvalidAnnotations();
-                containers.behave();
+                containers.applyBehavior();
             }
             if (was.resources().equals(wanted.resources()) && allocation.problem().isEmpty()) {
                 allocation.accept(wanted);
@@ -365,7 +365,7 @@ final class PodWorker {
                 resize();
             }
         } else if (!before.gateProblem().equals(now.gateProblem())) {
-            containers.turn();
+            containers.recordTransition();
             writePart(() -> PodStatuses.readiness(pod, now()));
         } else if (before.generation() != now.generation()) {
             writePart(() -> PodStatuses.generation(pod));

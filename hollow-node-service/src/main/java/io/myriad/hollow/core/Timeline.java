@@ -23,7 +23,7 @@ final class Timeline {
     record ProbeFailure(long at, Probe probe) implements Step {}
 
     /** The containers' readiness changes. */
-    record Turn(long at) implements Step {}
+    record ReadinessChange(long at) implements Step {}
 
     /** Returns the health of the containers at the given time. */
     static ContainerState.Health health(Behavior behavior, long time) {
@@ -69,11 +69,12 @@ final class Timeline {
     private static @Nullable Step nextReadinessChange(Behavior behavior, long time) {
         long start = startMillis(behavior);
         if (time < start) {
-            return start == NEVER ? null : new Turn(start);
+            return start == NEVER ? null : new ReadinessChange(start);
         }
         return behavior.flapSeconds() < 0
                 ? null
-                : new Turn(start + (readinessTransitions(behavior, time) + 1) * behavior.flapSeconds() * 1_000L);
+                : new ReadinessChange(
+                        start + (readinessTransitions(behavior, time) + 1) * behavior.flapSeconds() * 1_000L);
     }
 
     /** Returns the number of readiness transitions since the containers first became ready. */

@@ -199,8 +199,8 @@ final class QueryFunctions {
         try {
             return BooleanNode
                     .valueOf(regexes.matcher(Values.text(pattern, budget), Values.text(input, budget)).find());
-        } catch (IllegalArgumentException malformed) {
-            throw new QueryException(String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new QueryException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -146,9 +146,9 @@ public final class ProgramExecutor implements AutoCloseable {
             try {
                 threads.execute(this::run);
                 return true;
-            } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            } catch (RejectedExecutionException | OutOfMemoryError e) {
                 result.completeAsync(() -> {
-                    throw new IllegalStateException("no thread for the program", noThread);
+                    throw new IllegalStateException("no thread for the program", e);
                 }); // callbacks must not run under the executor's lock
                 return false;
             }

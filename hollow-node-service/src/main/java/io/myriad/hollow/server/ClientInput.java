@@ -75,7 +75,7 @@ final class ClientInput {
                     }
                     account(-piece.length - PIECE_OVERHEAD_BYTES);
                     return piece;
-                } catch (InterruptedException stopped) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new InterruptedIOException("the client has gone");
                 }

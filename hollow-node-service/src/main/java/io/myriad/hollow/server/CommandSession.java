@@ -50,7 +50,7 @@ final class CommandSession {
                 code = program.run(in, out, output(client, CommandStream.STDERR, slot));
             }
             end(client, code);
-        } catch (IOException | InterruptedException | CancellationException gone) {
+        } catch (IOException | InterruptedException | CancellationException e) {
             client.channel().close();
         } catch (LimitException e) {
             fail(client, "the simulated container stopped the command: " + e.getMessage());
@@ -111,9 +111,9 @@ final class CommandSession {
                                         () -> sent.await(WRITE_SECONDS_MAX, TimeUnit.SECONDS) && sent.isSuccess())) {
                             throw new IOException("the client takes no output");
                         }
-                    } catch (InterruptedException gone) {
+                    } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
-                        throw new IOException("the client has gone", gone);
+                        throw new IOException("the client has gone", e);
                     }
                 }
             }

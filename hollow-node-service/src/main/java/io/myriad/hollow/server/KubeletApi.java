@@ -53,8 +53,8 @@ final class KubeletApi {
     void serve(ServerExchange exchange) {
         try {
             route(exchange);
-        } catch (RequestRejectedException refusal) {
-            exchange.answer(refusal.code, refusal.text());
+        } catch (RequestRejectedException e) {
+            exchange.answer(e.code, e.text());
         }
     }
 

@@ -36,7 +36,7 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
                     : sinceTime.isEmpty() ? null : Timestamps.parse(sinceTime);
             return new LogOptions(flag(query, "follow"), flag(query, "previous"), flag(query, "timestamps"), since,
                     tail, number(query, "limitBytes", 1), stream.equals("Stderr"));
-        } catch (DateTimeException | ArithmeticException malformed) {
+        } catch (DateTimeException | ArithmeticException e) {
             throw new RequestRejectedException(400, "{\"message\": \"Unable to decode query.\"}");
         }
     }
@@ -65,7 +65,7 @@ record LogOptions(boolean follow, boolean previous, boolean timestamps, @Nullabl
                 throw invalid();
             }
             return number;
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             throw new RequestRejectedException(400, "{\"message\": \"Unable to decode query.\"}");
         }
     }

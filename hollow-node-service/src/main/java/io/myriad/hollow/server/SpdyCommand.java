@@ -44,7 +44,7 @@ final class SpdyCommand extends SpdyStreams implements CommandClient {
         try {
             type = CommandStream.valueOf(
                     String.valueOf(headers.getAsString("streamtype")).toUpperCase(Locale.ROOT));
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
         synchronized (streams) {

@@ -74,13 +74,13 @@ public record CommandRun(List<Line> lines, Duration duration, int exitCode) {
             } else {
                 exitCode = KILLED;
             }
-        } catch (InterruptedException neverWakes) {
+        } catch (InterruptedException e) {
             output.now = output.end;
         } catch (IOException e) {
             throw new IllegalStateException("nothing is read or waited for", e);
         }
         output.endLine();
-        return sandbox.isLost()
+        return sandbox.isUnsupported()
                 ? null
                 : new CommandRun(List.copyOf(output.lines), Duration.between(started, output.now), exitCode);
     }

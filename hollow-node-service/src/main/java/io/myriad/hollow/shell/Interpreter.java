@@ -231,8 +231,8 @@ final class Interpreter {
     private int exitCode(Body body) throws IOException, InterruptedException {
         try {
             return body.run();
-        } catch (JumpException end) {
-            return end.value();
+        } catch (JumpException e) {
+            return e.value();
         } catch (ShellException e) {
             return fail(e.problem());
         } catch (SyntaxException e) {
@@ -315,13 +315,13 @@ final class Interpreter {
                         return last;
                     }
                     last = run(body);
-                } catch (JumpException jump) {
-                    boolean leavesLoop = jump.target() == Target.END_OF_LOOP || jump.target() == Target.NEXT_ROUND;
-                    if (!leavesLoop || jump.value() > 1 && loops > 1) {
-                        throw leavesLoop ? new JumpException(jump.target(), jump.value() - 1) : jump;
+                } catch (JumpException e) {
+                    boolean leavesLoop = e.target() == Target.END_OF_LOOP || e.target() == Target.NEXT_ROUND;
+                    if (!leavesLoop || e.value() > 1 && loops > 1) {
+                        throw leavesLoop ? new JumpException(e.target(), e.value() - 1) : e;
                     }
                     last = 0;
-                    if (jump.target() == Target.END_OF_LOOP) {
+                    if (e.target() == Target.END_OF_LOOP) {
                         return 0;
                     }
                 }
@@ -434,11 +434,11 @@ final class Interpreter {
         calls++;
         try {
             return run(function.body());
-        } catch (JumpException jump) {
-            if (jump.target() != Target.CALLER) {
-                throw jump;
+        } catch (JumpException e) {
+            if (e.target() != Target.CALLER) {
+                throw e;
             }
-            return jump.value();
+            return e.value();
         } finally {
             calls--;
             Frame ended = frame;

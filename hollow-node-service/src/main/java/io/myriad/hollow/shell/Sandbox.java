@@ -61,7 +61,7 @@ final class Sandbox {
         unsupported = true;
     }
 
-    boolean isLost() { return unsupported; }
+    boolean isUnsupported() { return unsupported; }
 
     /**
      * Returns the files by absolute path. Directory paths end with a slash, and may be omitted if the directory has

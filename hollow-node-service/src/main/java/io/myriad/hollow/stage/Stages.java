@@ -73,10 +73,10 @@ record Stages(List<Stage> all, RandomGenerator random) {
         }
         try {
             return Timestamps.parse(own.asString()).toEpochMilli() - now.toEpochMilli();
-        } catch (IllegalArgumentException | DateTimeException noTime) {
+        } catch (IllegalArgumentException | DateTimeException e) {
             try {
                 return TimeUnit.NANOSECONDS.toMillis(GoDuration.parse(own.asString()));
-            } catch (IllegalArgumentException noDuration) {
+            } catch (IllegalArgumentException ex) {
                 return setting.fallback();
             }
         }

@@ -91,7 +91,7 @@ class ScriptsTest {
         new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
                 OutputStream.nullOutputStream()).run(List.of("sh", "-c", "for i in 1 2 3; do sleep 20; done"));
         assertThat(clock.now).isEqualTo(Instant.EPOCH.plusSeconds(60));
-        assertThat(sandbox.isLost()).isFalse();
+        assertThat(sandbox.isUnsupported()).isFalse();
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class ScriptsTest {
         Sandbox sandbox = new Sandbox(new EmptyContainer(), new Clock(), new Budget(1_000_000), false);
         new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
                 OutputStream.nullOutputStream()).run(List.of("sh", "-c", script));
-        assertThat(sandbox.isLost()).isTrue();
+        assertThat(sandbox.isUnsupported()).isTrue();
     }
 
     private static Shell shell(OutputStream out, OutputStream err) {

@@ -18,9 +18,9 @@ final class Candidates {
     NodeState[] nodes = new NodeState[INITIAL];
     long[] seen = new long[INITIAL];
     /** Whether each node passes the resource, port and disk filters. Topology filters run for every pod. */
-    boolean[] roomy = new boolean[INITIAL];
-    int[] own = new int[INITIAL];
-    int[] discouraged = new int[INITIAL];
+    boolean[] fits = new boolean[INITIAL];
+    int[] absoluteScores = new int[INITIAL];
+    int[] intolerableTaints = new int[INITIAL];
     int[] preference = new int[INITIAL];
     int size;
     /**
@@ -33,21 +33,21 @@ final class Candidates {
     boolean complete;
     final long structureEpoch;
     final long imageEpoch;
-    final long bornMillis;
+    final long createdMillis;
     int uses;
 
     Candidates(int start, ClusterState cluster, long nowMillis) {
         this.start = start;
         this.structureEpoch = cluster.structureEpoch();
         this.imageEpoch = cluster.images.epoch();
-        this.bornMillis = nowMillis;
+        this.createdMillis = nowMillis;
     }
 
     /** Whether the list is still valid for the class. Only a sampled list expires by age or use. */
-    boolean holds(ClusterState cluster, PodClass pods, long nowMillis, int wanted) {
+    boolean isValid(ClusterState cluster, PodClass pods, long nowMillis, int wanted) {
         return structureEpoch == cluster.structureEpoch()
                 && (imageEpoch == cluster.images.epoch() || !cluster.images.knowsAny(pods.template.images()))
-                && (complete || uses <= wanted && nowMillis - bornMillis < Limits.SAMPLE_LIFETIME_MILLIS);
+                && (complete || uses <= wanted && nowMillis - createdMillis < Limits.SAMPLE_LIFETIME_MILLIS);
     }
 
     void add(NodeState node, PodClass pods, ClusterState cluster) {
@@ -55,9 +55,9 @@ final class Candidates {
             int more = size * 2;
             nodes = Arrays.copyOf(nodes, more);
             seen = Arrays.copyOf(seen, more);
-            roomy = Arrays.copyOf(roomy, more);
-            own = Arrays.copyOf(own, more);
-            discouraged = Arrays.copyOf(discouraged, more);
+            fits = Arrays.copyOf(fits, more);
+            absoluteScores = Arrays.copyOf(absoluteScores, more);
+            intolerableTaints = Arrays.copyOf(intolerableTaints, more);
             preference = Arrays.copyOf(preference, more);
         }
         nodes[size] = node;
@@ -74,15 +74,15 @@ final class Candidates {
     private void evaluate(int index, PodClass pods, ClusterState cluster) {
         NodeState node = nodes[index];
         seen[index] = node.version;
-        roomy[index] = NodeFilter.rejectLoad(pods, node) == null;
-        if (roomy[index] && node.node != null) {
-            own[index] = NodeScorer.own(pods, node, cluster);
-            discouraged[index] = node.node.taints().isEmpty()
+        fits[index] = NodeFilter.rejectLoad(pods, node) == null;
+        if (fits[index] && node.node != null) {
+            absoluteScores[index] = NodeScorer.absoluteScore(pods, node, cluster);
+            intolerableTaints[index] = node.node.taints().isEmpty()
                     ? 0
                     : Toleration.countIntolerablePreferNoSchedule(pods.template.tolerations(), node.node.taints());
             preference[index] = pods.preferredNodes.isEmpty()
                     ? 0
-                    : NodeScorer.preference(pods, node.node);
+                    : NodeScorer.nodeAffinityScore(pods, node.node);
         }
     }
 }

@@ -26,19 +26,20 @@ import io.myriad.scheduler.model.PodTemplate;
  */
 final class CounterIndex {
     /** Pod classes with equal keys share a domain counter. */
-    private record DomainKey(PodMatcher matcher, String topologyKey, NodeGate.@Nullable Rules rules, boolean minimum) {}
+    private record DomainKey(PodMatcher matcher, String topologyKey, EligibleNodes.@Nullable Rules rules,
+            boolean minimum) {}
 
     private final Map<PodTemplate, TemplateState> templates = new IdentityHashMap<>();
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
     private final Map<String, Topology> topologies = new HashMap<>();
-    private final Map<NodeGate.Rules, NodeGate> gates = new HashMap<>();
+    private final Map<EligibleNodes.Rules, EligibleNodes> gates = new HashMap<>();
     private final Map<PodMatcher, PodCounter> podCounters = new HashMap<>();
     private final Map<String, List<PodCounter>> countersByNamespace = new HashMap<>();
     private final Map<DomainKey, DomainCounter> domainCounters = new HashMap<>();
     private final Map<DomainCounter, Integer> domainUsers = new IdentityHashMap<>();
-    private final Map<AffinityTerm, TermCounter> forbidding = new HashMap<>();
-    private final Map<AffinityTerm, TermCounter> requiring = new HashMap<>();
-    private final Map<AffinityTerm, TermCounter> pulling = new HashMap<>();
+    private final Map<AffinityTerm, TermCounter> antiAffinityTerms = new HashMap<>();
+    private final Map<AffinityTerm, TermCounter> affinityTerms = new HashMap<>();
+    private final Map<AffinityTerm, TermCounter> preferredTerms = new HashMap<>();
     private final ResourceNumbers resources;
     private final Supplier<List<NodeState>> nodes;
     private long termEpoch;
@@ -63,12 +64,13 @@ final class CounterIndex {
         enlist(state, countersByNamespace.getOrDefault(template.namespace(), List.of()));
         enlist(state, countersByNamespace.getOrDefault("", List.of()));
         PodAffinities affinities = template.affinities();
-        affinities.forbidden().forEach(term -> state.holds.add(new TermCounter.Share(hold(forbidding, term), 1)));
-        affinities.required().forEach(term -> state.holds.add(new TermCounter.Share(hold(requiring, term), 1)));
+        affinities.requiredAnti()
+                .forEach(term -> state.holds.add(new TermCounter.Share(hold(antiAffinityTerms, term), 1)));
+        affinities.required().forEach(term -> state.holds.add(new TermCounter.Share(hold(affinityTerms, term), 1)));
         affinities.preferred().forEach(
-                term -> state.holds.add(new TermCounter.Share(hold(pulling, term.term()), term.weight())));
-        affinities.avoided().forEach(
-                term -> state.holds.add(new TermCounter.Share(hold(pulling, term.term()), -term.weight())));
+                term -> state.holds.add(new TermCounter.Share(hold(preferredTerms, term.term()), term.weight())));
+        affinities.preferredAnti().forEach(
+                term -> state.holds.add(new TermCounter.Share(hold(preferredTerms, term.term()), -term.weight())));
         return state;
     }
 
@@ -84,10 +86,10 @@ final class CounterIndex {
     void dropIfUnused(TemplateState state) {
         if (state.pods == 0 && state.users == 0 && templates.remove(state.template) != null) {
             PodAffinities affinities = state.template.affinities();
-            affinities.forbidden().forEach(term -> unhold(forbidding, term));
-            affinities.required().forEach(term -> unhold(requiring, term));
-            affinities.preferred().forEach(term -> unhold(pulling, term.term()));
-            affinities.avoided().forEach(term -> unhold(pulling, term.term()));
+            affinities.requiredAnti().forEach(term -> unhold(antiAffinityTerms, term));
+            affinities.required().forEach(term -> unhold(affinityTerms, term));
+            affinities.preferred().forEach(term -> unhold(preferredTerms, term.term()));
+            affinities.preferredAnti().forEach(term -> unhold(preferredTerms, term.term()));
         }
     }
 
@@ -103,21 +105,21 @@ final class CounterIndex {
     }
 
     /** Returns the required anti-affinity terms of existing pods that match this template. */
-    List<TermCounter> forbidding(PodTemplate template) {
-        return meaning(template, forbidding.values());
+    List<TermCounter> antiAffinityTerms(PodTemplate template) {
+        return matching(template, antiAffinityTerms.values());
     }
 
     /** Returns the required affinity terms of existing pods that match this template. */
-    List<TermCounter> requiring(PodTemplate template) {
-        return meaning(template, requiring.values());
+    List<TermCounter> affinityTerms(PodTemplate template) {
+        return matching(template, affinityTerms.values());
     }
 
     /** Returns the preferred affinity and anti-affinity terms of existing pods that match this template. */
-    List<TermCounter> pulling(PodTemplate template) {
-        return meaning(template, pulling.values());
+    List<TermCounter> preferredTerms(PodTemplate template) {
+        return matching(template, preferredTerms.values());
     }
 
-    private List<TermCounter> meaning(PodTemplate template, Collection<TermCounter> counters) {
+    private List<TermCounter> matching(PodTemplate template, Collection<TermCounter> counters) {
         Map<String, String> labels = namespaceLabels(template.namespace());
         List<TermCounter> meant = new ArrayList<>();
         for (TermCounter counter : counters) {
@@ -218,11 +220,12 @@ final class CounterIndex {
      * @param rules the rules for eligible nodes, or null for all nodes
      * @param minimum whether to track the minimum count over all domains
      */
-    DomainCounter acquire(PodMatcher matcher, String topologyKey, NodeGate.@Nullable Rules rules, boolean minimum) {
+    DomainCounter acquire(PodMatcher matcher, String topologyKey, EligibleNodes.@Nullable Rules rules,
+            boolean minimum) {
         DomainKey key = new DomainKey(matcher, topologyKey, rules, minimum);
         DomainCounter counter = domainCounters.get(key);
         if (counter == null) {
-            NodeGate gate = rules == null ? null : acquireGate(rules);
+            EligibleNodes gate = rules == null ? null : acquireGate(rules);
             counter = new DomainCounter(acquireTopology(topologyKey), gate, minimum);
             for (NodeState node : nodes.get()) {
                 counter.join(node.id, 1);
@@ -244,17 +247,17 @@ final class CounterIndex {
                 release(pods);
             }
             release(counter.topology);
-            NodeGate gate = counter.gate();
+            EligibleNodes gate = counter.gate();
             if (gate != null && !gate.used(-1)) {
                 gates.remove(gate.rules);
             }
         }
     }
 
-    private NodeGate acquireGate(NodeGate.Rules rules) {
-        NodeGate gate = gates.get(rules);
+    private EligibleNodes acquireGate(EligibleNodes.Rules rules) {
+        EligibleNodes gate = gates.get(rules);
         if (gate == null) {
-            gate = new NodeGate(rules);
+            gate = new EligibleNodes(rules);
             gates.put(rules, gate);
             for (NodeState node : nodes.get()) {
                 if (node.node != null) {
@@ -300,7 +303,7 @@ final class CounterIndex {
         domainCounters.values().forEach(counter -> counter.join(node.id, -1));
         topologies.values()
                 .forEach(topology -> topology.set(node.id, now == null ? null : now.labels().get(topology.key)));
-        for (NodeGate gate : gates.values()) {
+        for (EligibleNodes gate : gates.values()) {
             if (now == null) {
                 gate.clear(node.id);
             } else {

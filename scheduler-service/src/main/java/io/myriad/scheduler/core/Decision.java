@@ -3,7 +3,7 @@ package io.myriad.scheduler.core;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.scheduler.device.DeviceClaim;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 
 /** The result of a scheduling cycle. */
 public sealed interface Decision {
@@ -14,9 +14,9 @@ public sealed interface Decision {
      * @param feasible the number of feasible nodes among them
      * @param devices the requirements of the pod's ResourceClaims, with the devices found on the node
      */
-    record Place(String node, int evaluated, int feasible, DeviceNeeds devices) implements Decision {
+    record Place(String node, int evaluated, int feasible, DeviceRequirements devices) implements Decision {
         Place(String node, int evaluated, int feasible) {
-            this(node, evaluated, feasible, DeviceNeeds.NONE);
+            this(node, evaluated, feasible, DeviceRequirements.NONE);
         }
     }
 

@@ -14,10 +14,10 @@ import java.util.TreeMap;
  * @param reasons the number of nodes per reason; a node may have several
  * @param plugins the plugins that rejected the pod, which determine the cluster events that requeue it
  * @param general a PreFilter reason that applies to all nodes, or empty
- * @param improvable the nodes where preemption may help
+ * @param preemptionCandidates the nodes where preemption may help
  */
 public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plugins, String general,
-        List<String> improvable) {
+        List<String> preemptionCandidates) {
     private static final String NO_NODES = "no nodes available to schedule pods";
     /**
      * Upstream's message suffix when it skips preemption: the DynamicResources PostFilter runs first, and does not find
@@ -28,7 +28,7 @@ public record Diagnosis(int nodes, Map<String, Integer> reasons, Set<Plugin> plu
     public Diagnosis {
         reasons = Map.copyOf(reasons);
         plugins = Set.copyOf(plugins);
-        improvable = List.copyOf(improvable);
+        preemptionCandidates = List.copyOf(preemptionCandidates);
     }
 
     /** Returns the diagnosis for a cluster without nodes. */

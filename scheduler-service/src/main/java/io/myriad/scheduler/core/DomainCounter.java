@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts matching pods per topology domain, on the eligible nodes of a {@link NodeGate}. With {@code minimum} it also
- * tracks the number of eligible domains and their minimum count, without searching: it keeps a histogram of domains by
- * count and moves the minimum along it.
+ * Counts matching pods per topology domain, on the eligible nodes of a {@link EligibleNodes}. With {@code minimum} it
+ * also tracks the number of eligible domains and their minimum count, without searching: it keeps a histogram of
+ * domains by count and moves the minimum along it.
  *
  * <p>Example: zones a, b, c with 2, 2, 3 pods are two domains of count 2 and one of count 3. A pod leaves a: there is
  * one domain each of counts 1, 2 and 3, and the minimum becomes 1. The pod joins c: the counts are 1, 2 and 4, and the
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DomainCounter {
     final Topology topology;
-    private final @Nullable NodeGate gate;
+    private final @Nullable EligibleNodes gate;
     private final boolean minimum;
     private int[] counts;
     private int[] gateNodes = new int[0];
@@ -24,7 +24,7 @@ final class DomainCounter {
     private int min;
     private long total;
 
-    DomainCounter(Topology topology, @Nullable NodeGate gate, boolean minimum) {
+    DomainCounter(Topology topology, @Nullable EligibleNodes gate, boolean minimum) {
         this.topology = topology;
         this.gate = gate;
         this.minimum = minimum;
@@ -32,7 +32,7 @@ final class DomainCounter {
     }
 
     /** Returns the number of pods in the node's domain, or 0 if the node has no domain. */
-    int around(int node) {
+    int inDomainOf(int node) {
         int domain = topology.domainOf(node);
         return domain >= 0 && domain < counts.length ? counts[domain] : 0;
     }
@@ -114,7 +114,7 @@ final class DomainCounter {
     }
 
     @Nullable
-    NodeGate gate() {
+    EligibleNodes gate() {
         return gate;
     }
 }

@@ -13,9 +13,9 @@ public interface Extenders {
     /**
      * An extender's reason for rejecting a node.
      *
-     * @param lasting whether it is unresolvable, so that preemption cannot help
+     * @param unresolvable whether it is unresolvable, so that preemption cannot help
      */
-    record Refusal(String why, boolean lasting) {}
+    record FailedNode(String reason, boolean unresolvable) {}
 
     /**
      * The pods to preempt on a node.
@@ -34,7 +34,7 @@ public interface Extenders {
      * @param refusals receives the reasons for rejected nodes, by node name
      * @throws ExtenderException if a non-ignorable extender fails
      */
-    default List<String> filter(Pod pod, List<String> nodes, Map<String, Refusal> refusals) {
+    default List<String> filter(Pod pod, List<String> nodes, Map<String, FailedNode> refusals) {
         return nodes;
     }
 

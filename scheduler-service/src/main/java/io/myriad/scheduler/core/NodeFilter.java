@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.model.taint.Toleration;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Resources;
 
@@ -19,7 +19,7 @@ final class NodeFilter {
     private NodeFilter() {}
 
     /** Returns the rejection of the first failing filter, or null if the node is feasible. */
-    static @Nullable Rejection reject(Cycle cycle, NodeState node, VolumeState volumes) {
+    static @Nullable Rejection reject(CycleState cycle, NodeState node, VolumeState volumes) {
         Rejection rejection = rejectNode(cycle.pods(), node);
         if (rejection == null) {
             rejection = rejectLoad(cycle.pods(), node);
@@ -75,7 +75,7 @@ final class NodeFilter {
         if (node.pods.size() >= node.allowedPods) {
             return false;
         }
-        if (pods.asksNothing) {
+        if (pods.hasNoRequests) {
             return true;
         }
         Resources asked = pods.template.requests().resources();
@@ -141,8 +141,8 @@ final class NodeFilter {
     }
 
     /** Filters on the devices that are available to the node. */
-    static @Nullable Rejection rejectDevices(DeviceNeeds devices, NodeState node) {
-        DeviceNeeds.Obstacle obstacle = devices == DeviceNeeds.NONE || node.node == null
+    static @Nullable Rejection rejectDevices(DeviceRequirements devices, NodeState node) {
+        DeviceRequirements.Obstacle obstacle = devices == DeviceRequirements.NONE || node.node == null
                 ? null
                 : devices.reject(node.node);
         return switch (obstacle) {
@@ -157,25 +157,25 @@ final class NodeFilter {
     /** Filters on the pods in the node's topology domains: topology spread and inter-pod affinity. */
     static @Nullable Rejection rejectDomains(PodClass pods, NodeState node) {
         for (int i = 0; i < pods.hardSpread.size(); i++) {
-            PodClass.Spread spread = pods.hardSpread.get(i);
+            PodClass.HardConstraint spread = pods.hardSpread.get(i);
             if (spread.pods().topology.domainOf(node.id) == Topology.NO_DOMAIN) {
                 return Rejection.SPREAD_LABEL;
             }
             int min = spread.pods().domains() < spread.minDomains() ? 0 : spread.pods().min();
-            if (spread.pods().around(node.id) + spread.self() - min > spread.maxSkew()) {
+            if (spread.pods().inDomainOf(node.id) + spread.self() - min > spread.maxSkew()) {
                 return Rejection.SPREAD;
             }
         }
-        if (!pods.required.isEmpty() && !nearRequired(pods, node)) {
+        if (!pods.requiredAffinity.isEmpty() && !nearRequired(pods, node)) {
             return Rejection.POD_AFFINITY;
         }
-        for (int i = 0; i < pods.forbidden.size(); i++) {
-            if (pods.forbidden.get(i).around(node.id) > 0) {
+        for (int i = 0; i < pods.requiredAntiAffinity.size(); i++) {
+            if (pods.requiredAntiAffinity.get(i).inDomainOf(node.id) > 0) {
                 return Rejection.POD_ANTI_AFFINITY;
             }
         }
-        for (int i = 0; i < pods.kept.size(); i++) {
-            if (pods.kept.get(i).around(node.id) > 0) {
+        for (int i = 0; i < pods.existingAntiAffinity.size(); i++) {
+            if (pods.existingAntiAffinity.get(i).inDomainOf(node.id) > 0) {
                 return Rejection.EXISTING_ANTI_AFFINITY;
             }
         }
@@ -189,12 +189,12 @@ final class NodeFilter {
     private static boolean nearRequired(PodClass pods, NodeState node) {
         boolean near = true;
         long anywhere = 0;
-        for (int i = 0; i < pods.required.size(); i++) {
-            DomainCounter counter = pods.required.get(i);
+        for (int i = 0; i < pods.requiredAffinity.size(); i++) {
+            DomainCounter counter = pods.requiredAffinity.get(i);
             if (counter.topology.domainOf(node.id) == Topology.NO_DOMAIN) {
                 return false;
             }
-            near &= counter.around(node.id) > 0;
+            near &= counter.inDomainOf(node.id) > 0;
             anywhere += counter.total();
         }
         return near || anywhere == 0 && pods.matchesOwnAffinity;

@@ -19,12 +19,12 @@ final class NodeScorer {
      * Returns the weighted sum of the scores that need no normalization: NodeResourcesFit,
      * NodeResourcesBalancedAllocation and ImageLocality.
      */
-    static int own(PodClass pods, NodeState node, ClusterState cluster) {
+    static int absoluteScore(PodClass pods, NodeState node, ClusterState cluster) {
         Profile profile = pods.profile;
-        int score = profile.weights().fit() * (pods.scoresFree
+        int score = profile.weights().fit() * (pods.usesDefaultFitScore
                 ? leastAllocated(pods, node)
                 : ResourceScorer.fit(pods, node, cluster.resources));
-        score += profile.weights().balance() * (pods.balancesTwo
+        score += profile.weights().balance() * (pods.usesDefaultBalanceScore
                 ? balanced(pods, node)
                 : ResourceScorer.balance(pods, node, cluster.resources));
         List<String> images = pods.template.images();
@@ -81,7 +81,7 @@ final class NodeScorer {
     }
 
     /** Returns the total weight of the pod's preferred node affinity terms that the node matches. */
-    static int preference(PodClass pods, Node node) {
+    static int nodeAffinityScore(PodClass pods, Node node) {
         List<PreferredNodeTerm> terms = pods.preferredNodes;
         int sum = 0;
         for (int i = 0; i < terms.size(); i++) {
@@ -95,17 +95,17 @@ final class NodeScorer {
     /**
      * Returns the raw InterPodAffinity score: the pod's preferred terms, plus the terms of existing pods that match it.
      */
-    static long pull(PodClass pods, int node) {
+    static long podAffinityScore(PodClass pods, int node) {
         long sum = 0;
-        for (int i = 0; i < pods.pulls.size(); i++) {
-            PodClass.Pull pull = pods.pulls.get(i);
-            sum += (long) pull.weight() * pull.pods().around(node);
+        for (int i = 0; i < pods.preferredTerms.size(); i++) {
+            PodClass.PreferredTerm rawAffinity = pods.preferredTerms.get(i);
+            sum += (long) rawAffinity.weight() * rawAffinity.pods().inDomainOf(node);
         }
-        for (int i = 0; i < pods.drawn.size(); i++) {
-            sum += pods.drawn.get(i).around(node);
+        for (int i = 0; i < pods.existingPreferredTerms.size(); i++) {
+            sum += pods.existingPreferredTerms.get(i).inDomainOf(node);
         }
-        for (int i = 0; i < pods.wanted.size(); i++) {
-            sum += pods.profile.affinity().requiredWeight() * pods.wanted.get(i).around(node);
+        for (int i = 0; i < pods.existingRequiredAffinity.size(); i++) {
+            sum += pods.profile.affinity().requiredWeight() * pods.existingRequiredAffinity.get(i).inDomainOf(node);
         }
         return sum;
     }
@@ -114,17 +114,19 @@ final class NodeScorer {
      * Normalizes a node's TaintToleration, NodeAffinity, PodTopologySpread and InterPodAffinity scores, and returns
      * their weighted sum.
      */
-    static long relative(Profile.Weights weights, Ranges ranges, int discouraged, int preference, long crowd,
-            long pull) {
-        long taint = ranges.mostDiscouraged == 0
+    static long normalizedScore(Profile.Weights weights, Ranges ranges, int discouraged, int preference,
+            long spreadScore,
+            long rawAffinity) {
+        long taint = ranges.maxIntolerableTaints == 0
                 ? MAX_SCORE
-                : MAX_SCORE - MAX_SCORE * discouraged / ranges.mostDiscouraged;
-        long affinity = ranges.mostPreferred == 0 ? 0 : MAX_SCORE * preference / ranges.mostPreferred;
-        long podAffinity = ranges.mostPulled == ranges.leastPulled
+                : MAX_SCORE - MAX_SCORE * discouraged / ranges.maxIntolerableTaints;
+        long affinity = ranges.maxNodeAffinity == 0 ? 0 : MAX_SCORE * preference / ranges.maxNodeAffinity;
+        long podAffinity = ranges.maxPodAffinity == ranges.minPodAffinity
                 ? 0
-                : (long) (MAX_SCORE * ((double) (pull - ranges.leastPulled)
-                        / (double) (ranges.mostPulled - ranges.leastPulled)));
-        return weights.taints() * taint + weights.nodeAffinity() * affinity + weights.spread() * spread(ranges, crowd)
+                : (long) (MAX_SCORE * ((double) (rawAffinity - ranges.minPodAffinity)
+                        / (double) (ranges.maxPodAffinity - ranges.minPodAffinity)));
+        return weights.taints() * taint + weights.nodeAffinity() * affinity
+                + weights.spread() * spread(ranges, spreadScore)
                 + weights.podAffinity() * podAffinity;
     }
 
@@ -132,33 +134,33 @@ final class NodeScorer {
      * Normalizes the PodTopologySpread score: fewer matching pods score higher. See {@link SoftSpread} for the raw
      * score.
      */
-    private static long spread(Ranges ranges, long crowd) {
-        if (!ranges.spreads || crowd == SoftSpread.IGNORED) {
+    private static long spread(Ranges ranges, long spreadScore) {
+        if (!ranges.spreads || spreadScore == SoftSpread.IGNORED) {
             return 0;
         }
-        return ranges.mostCrowded == 0
+        return ranges.maxSpread == 0
                 ? MAX_SCORE
-                : MAX_SCORE * (ranges.mostCrowded + ranges.leastCrowded - crowd) / ranges.mostCrowded;
+                : MAX_SCORE * (ranges.maxSpread + ranges.minSpread - spreadScore) / ranges.maxSpread;
     }
 
     /** The minimum and maximum raw scores over the feasible nodes, for normalization. */
     static final class Ranges {
-        int mostDiscouraged;
-        int mostPreferred;
+        int maxIntolerableTaints;
+        int maxNodeAffinity;
         boolean spreads;
-        long leastCrowded = Long.MAX_VALUE;
-        long mostCrowded;
-        long leastPulled = Long.MAX_VALUE;
-        long mostPulled = Long.MIN_VALUE;
+        long minSpread = Long.MAX_VALUE;
+        long maxSpread;
+        long minPodAffinity = Long.MAX_VALUE;
+        long maxPodAffinity = Long.MIN_VALUE;
 
-        void add(int discouraged, int preference, long crowd, long pull) {
-            mostDiscouraged = Math.max(mostDiscouraged, discouraged);
-            mostPreferred = Math.max(mostPreferred, preference);
-            leastPulled = Math.min(leastPulled, pull);
-            mostPulled = Math.max(mostPulled, pull);
-            if (crowd != SoftSpread.IGNORED) {
-                leastCrowded = Math.min(leastCrowded, crowd);
-                mostCrowded = Math.max(mostCrowded, crowd);
+        void add(int discouraged, int preference, long spreadScore, long rawAffinity) {
+            maxIntolerableTaints = Math.max(maxIntolerableTaints, discouraged);
+            maxNodeAffinity = Math.max(maxNodeAffinity, preference);
+            minPodAffinity = Math.min(minPodAffinity, rawAffinity);
+            maxPodAffinity = Math.max(maxPodAffinity, rawAffinity);
+            if (spreadScore != SoftSpread.IGNORED) {
+                minSpread = Math.min(minSpread, spreadScore);
+                maxSpread = Math.max(maxSpread, spreadScore);
             }
         }
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
@@ -44,8 +44,8 @@ public final class Placer {
     private final LinkedHashMap<PodClass, Boolean> byUse = new LinkedHashMap<>(16, 0.75f, true);
     private NodeState[] feasible = new NodeState[64];
     private int[] indexes = new int[64];
-    private long[] crowds = new long[64];
-    private long[] pulls = new long[64];
+    private long[] spreadScores = new long[64];
+    private long[] podAffinityScores = new long[64];
     private long[] scores = new long[64];
     private int ranked;
     private int nextStart;
@@ -79,7 +79,7 @@ public final class Placer {
             return new Decision.Refuse(Diagnosis.noNodes());
         }
         long start = System.nanoTime();
-        Cycle cycle = cycle(pod);
+        CycleState cycle = cycle(pod);
         preparationNanos = System.nanoTime() - start;
         if (!cycle.volumes().refusal().isEmpty()) {
             return new Decision.Refuse(
@@ -92,7 +92,7 @@ public final class Placer {
         Pod.Pending pending = pod.pending();
         if (pending != null && !pending.nominatedNode().isEmpty()) {
             NodeState nominated = cluster.state(pending.nominatedNode());
-            if (nominated != null && takes(cycle, nominated)
+            if (nominated != null && isFeasible(cycle, nominated)
                     && !extenders.filter(pod, List.of(nominated.name), new HashMap<>()).isEmpty()) {
                 return new Decision.Place(only(nominated).name, 1, 1, cycle.devices());
             }
@@ -101,9 +101,9 @@ public final class Placer {
         if (named != null) {
             return choose(cycle, named, nowMillis);
         }
-        return cycle.volumes().isAnywhere() && cycle.devices() == DeviceNeeds.NONE
+        return cycle.volumes().isAnywhere() && cycle.devices() == DeviceRequirements.NONE
                 ? search(cycle, nowMillis)
-                : searchAlone(cycle, nowMillis);
+                : searchUncached(cycle, nowMillis);
     }
 
     /** Returns the duration of the last cycle's PreFilter phase. */
@@ -117,13 +117,14 @@ public final class Placer {
     }
 
     /** Starts a scheduling cycle: refreshes the pod's class, and resolves its volumes and resource claims. */
-    Cycle cycle(Pod pod) {
+    CycleState cycle(Pod pod) {
         PodClass pods = classOf(pod.template());
         pods.refresh();
-        return new Cycle(pod, pods, cluster.volumes().needs(pod, profile), profile.devices(cluster.devices(), pod));
+        return new CycleState(pod, pods, cluster.volumes().needs(pod, profile),
+                profile.devices(cluster.devices(), pod));
     }
 
-    private Decision search(Cycle cycle, long nowMillis) {
+    private Decision search(CycleState cycle, long nowMillis) {
         PodClass pods = cycle.pods();
         int wanted = nodesToFind();
         Candidates candidates = candidates(pods, nowMillis, wanted);
@@ -145,8 +146,8 @@ public final class Placer {
     }
 
     /** Applies the extenders' filters and selects the best feasible node, or diagnoses why there is none. */
-    private Decision conclude(Cycle cycle, Candidates candidates, int found, int evaluated) {
-        Map<String, Extenders.Refusal> refusals = Map.of();
+    private Decision conclude(CycleState cycle, Candidates candidates, int found, int evaluated) {
+        Map<String, Extenders.FailedNode> refusals = Map.of();
         int left = found;
         if (extenders != Extenders.NONE && found > 0) {
             refusals = new HashMap<>();
@@ -161,7 +162,7 @@ public final class Placer {
         return new Decision.Place(best.name, evaluated, left, cycle.devices());
     }
 
-    private int askExtenders(Pod pod, int found, Map<String, Extenders.Refusal> refusals) {
+    private int askExtenders(Pod pod, int found, Map<String, Extenders.FailedNode> refusals) {
         List<String> names = Arrays.stream(feasible, 0, found).map(node -> node.name).toList();
         Set<String> kept = new HashSet<>(extenders.filter(pod, names, refusals));
         int left = 0;
@@ -178,7 +179,7 @@ public final class Placer {
      * Searches without cached candidates, for a pod with node-specific volumes or with devices, whose results apply to
      * no other pod.
      */
-    private Decision searchAlone(Cycle cycle, long nowMillis) {
+    private Decision searchUncached(CycleState cycle, long nowMillis) {
         PodClass pods = cycle.pods();
         drop(pods);
         Candidates candidates = new Candidates(nextStart % cluster.nodes(), cluster, nowMillis);
@@ -193,7 +194,7 @@ public final class Placer {
 
     private Candidates candidates(PodClass pods, long nowMillis, int wanted) {
         Candidates known = pods.candidates;
-        if (known != null && known.holds(cluster, pods, nowMillis, wanted)) {
+        if (known != null && known.isValid(cluster, pods, nowMillis, wanted)) {
             return known;
         }
         drop(pods);
@@ -203,12 +204,12 @@ public final class Placer {
     }
 
     /** Collects the cached candidates that are feasible now. */
-    private int refresh(Cycle cycle, Candidates candidates, int wanted) {
+    private int refresh(CycleState cycle, Candidates candidates, int wanted) {
         reach(candidates.size);
         int found = 0;
         for (int i = 0; i < candidates.size && found < wanted; i++) {
             candidates.update(i, cycle.pods(), cluster);
-            if (candidates.roomy[i] && accepts(cycle, candidates.nodes[i])) {
+            if (candidates.fits[i] && accepts(cycle, candidates.nodes[i])) {
                 indexes[found] = i;
                 feasible[found++] = candidates.nodes[i];
             }
@@ -217,7 +218,7 @@ public final class Placer {
     }
 
     /** Evaluates further nodes until enough are feasible or none is left. */
-    private int extend(Cycle cycle, Candidates candidates, int alreadyFound, int wanted) {
+    private int extend(CycleState cycle, Candidates candidates, int alreadyFound, int wanted) {
         int[] order = cluster.order();
         int found = alreadyFound;
         int before = candidates.size;
@@ -233,17 +234,17 @@ public final class Placer {
     }
 
     /** Adds a node to the candidates unless it can never be feasible, and to the feasible nodes if it is now. */
-    private int consider(Cycle cycle, Candidates candidates, NodeState node, int found) {
+    private int consider(CycleState cycle, Candidates candidates, NodeState node, int found) {
         if (!NodeFilter.admits(cycle.pods(), node) || cluster.volumes().reject(cycle.volumes(), node) != null) {
             return found;
         }
         candidates.add(node, cycle.pods(), cluster);
         int index = candidates.size - 1;
-        if (!candidates.roomy[index] || !accepts(cycle, node)) {
+        if (!candidates.fits[index] || !accepts(cycle, node)) {
             return found;
         }
         if (node.node != null) {
-            candidates.own[index] += (int) (profile.weights().volumes()
+            candidates.absoluteScores[index] += (int) (profile.weights().volumes()
                     * cycle.volumes().score(node.node, profile.volumes().shape()));
         }
         reach(found + 1);
@@ -253,7 +254,7 @@ public final class Placer {
     }
 
     /** Evaluates only the nodes that the pod's affinity names, as for a DaemonSet pod. Nothing is cached. */
-    private Decision choose(Cycle cycle, Set<String> named, long nowMillis) {
+    private Decision choose(CycleState cycle, Set<String> named, long nowMillis) {
         Candidates candidates = new Candidates(0, cluster, nowMillis);
         int found = 0;
         for (String name : named) {
@@ -277,8 +278,8 @@ public final class Placer {
             int more = Math.max(count, feasible.length * 2);
             feasible = Arrays.copyOf(feasible, more);
             indexes = Arrays.copyOf(indexes, more);
-            crowds = new long[more];
-            pulls = new long[more];
+            spreadScores = new long[more];
+            podAffinityScores = new long[more];
             scores = new long[more];
         }
     }
@@ -286,20 +287,20 @@ public final class Placer {
     // ---- filters
 
     /** Runs the uncached filters on a candidate: topology, devices and nominated pods. */
-    private boolean accepts(Cycle cycle, NodeState node) {
+    private boolean accepts(CycleState cycle, NodeState node) {
         return NodeFilter.rejectDomains(cycle.pods(), node) == null
                 && NodeFilter.rejectDevices(cycle.devices(), node) == null
                 && (node.nominated.isEmpty() || rejectWithNominated(cycle, node) == null);
     }
 
     /** Whether a node passes all filters. */
-    boolean takes(Cycle cycle, NodeState node) {
+    boolean isFeasible(CycleState cycle, NodeState node) {
         return node.node != null && reject(cycle, node) == null;
     }
 
     /** Runs all filters, first with and then without the nominated pods. Returns the first rejection, or null. */
     @Nullable
-    Rejection reject(Cycle cycle, NodeState node) {
+    Rejection reject(CycleState cycle, NodeState node) {
         Rejection rejection = node.nominated.isEmpty() ? null : rejectWithNominated(cycle, node);
         return rejection != null ? rejection : NodeFilter.reject(cycle, node, cluster.volumes());
     }
@@ -308,7 +309,7 @@ public final class Placer {
      * Runs the filters with the node's nominated pods of equal or higher priority. These are added to the cluster state
      * temporarily, so that every counter includes them.
      */
-    private @Nullable Rejection rejectWithNominated(Cycle cycle, NodeState node) {
+    private @Nullable Rejection rejectWithNominated(CycleState cycle, NodeState node) {
         Pod pod = cycle.pod();
         List<Pod> added = new ArrayList<>(1);
         for (Pod nominated : node.nominated) {
@@ -329,7 +330,7 @@ public final class Placer {
 
     // ---- scores
 
-    private NodeState best(Cycle cycle, Candidates candidates, int found) {
+    private NodeState best(CycleState cycle, Candidates candidates, int found) {
         PodClass pods = cycle.pods();
         if (found == 1) {
             return only(feasible[0]);
@@ -340,19 +341,21 @@ public final class Placer {
             spread.prepare(feasible, found);
             ranges.spreads = true;
         }
-        boolean pulled = !pods.pulls.isEmpty() || !pods.drawn.isEmpty() || !pods.wanted.isEmpty();
+        boolean hasAffinityTerms = !pods.preferredTerms.isEmpty() || !pods.existingPreferredTerms.isEmpty()
+                || !pods.existingRequiredAffinity.isEmpty();
         for (int i = 0; i < found; i++) {
-            crowds[i] = spread == null ? SoftSpread.IGNORED : spread.crowd(feasible[i].id);
-            pulls[i] = pulled ? NodeScorer.pull(pods, feasible[i].id) : 0;
-            ranges.add(candidates.discouraged[indexes[i]], candidates.preference[indexes[i]], crowds[i], pulls[i]);
+            spreadScores[i] = spread == null ? SoftSpread.IGNORED : spread.rawScore(feasible[i].id);
+            podAffinityScores[i] = hasAffinityTerms ? NodeScorer.podAffinityScore(pods, feasible[i].id) : 0;
+            ranges.add(candidates.intolerableTaints[indexes[i]], candidates.preference[indexes[i]], spreadScores[i],
+                    podAffinityScores[i]);
         }
         for (int i = 0; i < found; i++) {
             int index = indexes[i];
-            scores[i] = candidates.own[index]
-                    + NodeScorer.relative(profile.weights(), ranges, candidates.discouraged[index],
-                            candidates.preference[index], crowds[i], pulls[i]);
+            scores[i] = candidates.absoluteScores[index]
+                    + NodeScorer.normalizedScore(profile.weights(), ranges, candidates.intolerableTaints[index],
+                            candidates.preference[index], spreadScores[i], podAffinityScores[i]);
         }
-        if (cycle.devices() != DeviceNeeds.NONE) {
+        if (cycle.devices() != DeviceRequirements.NONE) {
             addDeviceScores(cycle.devices(), found);
         }
         if (extenders != Extenders.NONE) {
@@ -363,11 +366,11 @@ public final class Placer {
             }
         }
         ranked = found;
-        return feasible[oneOfTheBest(found)];
+        return feasible[randomBest(found)];
     }
 
     /** Adds the DynamicResources score, which favors nodes that satisfy earlier {@code firstAvailable} subrequests. */
-    private void addDeviceScores(DeviceNeeds devices, int found) {
+    private void addDeviceScores(DeviceRequirements devices, int found) {
         long[] preferences = new long[found];
         long most = 0;
         for (int i = 0; i < found; i++) {
@@ -388,7 +391,7 @@ public final class Placer {
         return node;
     }
 
-    private int oneOfTheBest(int found) {
+    private int randomBest(int found) {
         int best = 0;
         int equal = 1;
         for (int i = 1; i < found; i++) {
@@ -413,7 +416,7 @@ public final class Placer {
 
     // ---- diagnosis
 
-    private Diagnosis diagnose(Cycle cycle, Map<String, Extenders.Refusal> refusals) {
+    private Diagnosis diagnose(CycleState cycle, Map<String, Extenders.FailedNode> refusals) {
         PodClass pods = cycle.pods();
         Set<String> named = pods.namedNodes();
         if (named != null && named.isEmpty()) {
@@ -429,19 +432,19 @@ public final class Placer {
         for (NodeState node : looked) {
             Rejection rejection = reject(cycle, node);
             if (rejection == null) {
-                Extenders.Refusal refusal = refusals.get(node.name); // only an extender can have rejected this node
+                Extenders.FailedNode refusal = refusals.get(node.name); // only an extender can have rejected this node
                 plugins.add(Plugin.EXTENDER);
                 if (refusal != null) {
-                    reasons.merge(refusal.why(), 1, Integer::sum);
-                    if (!refusal.lasting()) {
+                    reasons.merge(refusal.reason(), 1, Integer::sum);
+                    if (!refusal.unresolvable()) {
                         improvable.add(node.name);
                     }
                 }
                 continue;
             }
             plugins.add(rejection.plugin);
-            words(cycle, node, rejection).forEach(what -> reasons.merge(what, 1, Integer::sum));
-            if (!rejection.lasting && !(rejection == Rejection.RESOURCES && NodeFilter.exceeds(pods, node))) {
+            statusMessages(cycle, node, rejection).forEach(what -> reasons.merge(what, 1, Integer::sum));
+            if (!rejection.unresolvable && !(rejection == Rejection.RESOURCES && NodeFilter.exceeds(pods, node))) {
                 improvable.add(node.name);
             }
         }
@@ -458,15 +461,15 @@ public final class Placer {
     }
 
     /** Returns the status messages for a rejection. */
-    List<String> words(Cycle cycle, NodeState node, Rejection rejection) {
+    List<String> statusMessages(CycleState cycle, NodeState node, Rejection rejection) {
         return switch (rejection) {
             case RESOURCES -> NodeFilter.missing(cycle.pods(), node, cluster.resources);
             case DRIVER_MISSING -> List.of(cluster.volumes().missingDriver(cycle.volumes(), node)
                     + " CSI driver is not installed on the node");
             case VOLUME_AFFINITY, VOLUME_LOST, VOLUME_UNAVAILABLE, VOLUME_CAPACITY -> node.node == null
                     ? List.of()
-                    : cycle.volumes().rejectBinding(node.node).stream().map(one -> one.words).toList();
-            default -> List.of(rejection.words);
+                    : cycle.volumes().rejectBinding(node.node).stream().map(one -> one.message).toList();
+            default -> List.of(rejection.message);
         };
     }
 

@@ -34,7 +34,7 @@ final class PodClass {
      *
      * @param self 1 if the pod matches its own selector, otherwise 0
      */
-    record Spread(DomainCounter pods, int maxSkew, int minDomains, int self) {}
+    record HardConstraint(DomainCounter pods, int maxSkew, int minDomains, int self) {}
 
     /**
      * A topology spread constraint with ScheduleAnyway.
@@ -43,7 +43,7 @@ final class PodClass {
      * @param onNode counts the matching pods per node if {@code perNode}, otherwise null
      * @param inDomain counts the matching pods per domain unless {@code perNode}, otherwise null
      */
-    record Lean(String key, Topology topology, boolean perNode, @Nullable PodCounter onNode,
+    record SoftConstraint(String key, Topology topology, boolean perNode, @Nullable PodCounter onNode,
             @Nullable DomainCounter inDomain, int maxSkew) {}
 
     /**
@@ -51,7 +51,7 @@ final class PodClass {
      *
      * @param weight the term's weight, negative for anti-affinity
      */
-    record Pull(DomainCounter pods, int weight) {}
+    record PreferredTerm(DomainCounter pods, int weight) {}
 
     private static final List<SpreadConstraint> STANDARD_SPREAD = List.of(
             SpreadConstraint.byDefault(3, SpreadConstraint.HOSTNAME_KEY, LabelSelector.nothing()),
@@ -75,28 +75,28 @@ final class PodClass {
     final long[] scalarAmounts;
     final List<PreferredNodeTerm> preferredNodes;
     /** Whether the fast path for the default LeastAllocated score on CPU and memory applies. */
-    final boolean scoresFree;
+    final boolean usesDefaultFitScore;
     /** Whether the fast path for balancing only CPU and memory applies. */
-    final boolean balancesTwo;
+    final boolean usesDefaultBalanceScore;
     final TemplateState state;
     final boolean toleratesUnschedulable;
     /** Whether the pod has no resource requests, so that only a node's pod limit applies. */
-    final boolean asksNothing;
+    final boolean hasNoRequests;
     /** Whether the pod has no topology spread constraints, so that the default ones apply. */
     final boolean spreadByDefault;
     /** Whether nodes must have all topology keys of the soft constraints to get a spread score. */
     final boolean spreadNeedsLabels;
-    List<Spread> hardSpread = List.of();
-    List<Lean> softSpread = List.of();
-    List<DomainCounter> required = List.of();
-    List<DomainCounter> forbidden = List.of();
-    List<Pull> pulls = List.of();
+    List<HardConstraint> hardSpread = List.of();
+    List<SoftConstraint> softSpread = List.of();
+    List<DomainCounter> requiredAffinity = List.of();
+    List<DomainCounter> requiredAntiAffinity = List.of();
+    List<PreferredTerm> preferredTerms = List.of();
     /** The required anti-affinity terms of existing pods that match this class. */
-    List<TermCounter> kept = List.of();
+    List<TermCounter> existingAntiAffinity = List.of();
     /** The preferred affinity and anti-affinity terms of existing pods that match this class. */
-    List<TermCounter> drawn = List.of();
+    List<TermCounter> existingPreferredTerms = List.of();
     /** The required affinity terms of existing pods that match this class; they add to the score. */
-    List<TermCounter> wanted = List.of();
+    List<TermCounter> existingRequiredAffinity = List.of();
     /** Whether the pod matches its own required affinity terms. */
     boolean matchesOwnAffinity;
     @Nullable
@@ -104,8 +104,8 @@ final class PodClass {
 
     private final ClusterState cluster;
     private final List<Runnable> releases = new ArrayList<>();
-    private LabelSelector siblings = LabelSelector.everything();
-    private long siblingsEpoch = -1;
+    private LabelSelector defaultSelector = LabelSelector.everything();
+    private long defaultSelectorEpoch = -1;
     private long termEpoch = -1;
 
     PodClass(PodTemplate template, ClusterState cluster, Profile profile) {
@@ -127,13 +127,13 @@ final class PodClass {
         this.scalarAmounts = Arrays.stream(limited).mapToLong(i -> state.scalarAmounts[i]).toArray();
         this.preferredNodes = Stream.of(template.preferredNodes(), profile.preferredNodes()).flatMap(List::stream)
                 .toList();
-        this.scoresFree = profile.fit().strategy() == Profile.Strategy.LEAST
+        this.usesDefaultFitScore = profile.fit().strategy() == Profile.Strategy.LEAST
                 && profile.fit().weights().equals(Profile.Fit.CPU_AND_MEMORY);
-        this.balancesTwo = profile.balanced().equals(Profile.CPU_AND_MEMORY);
+        this.usesDefaultBalanceScore = profile.balanced().equals(Profile.CPU_AND_MEMORY);
         this.spreadByDefault = template.spread().isEmpty();
         this.spreadNeedsLabels = !spreadByDefault || profile.spread() != null;
         var asked = template.requests().resources();
-        this.asksNothing = asked.milliCpu() == 0 && asked.memoryBytes() == 0 && asked.ephemeralStorageBytes() == 0
+        this.hasNoRequests = asked.milliCpu() == 0 && asked.memoryBytes() == 0 && asked.ephemeralStorageBytes() == 0
                 && asked.scalars().isEmpty();
         state.users++;
         acquire();
@@ -142,22 +142,26 @@ final class PodClass {
     /** Refreshes the state that depends on other objects. Called before every scheduling cycle. */
     void refresh() {
         if (termEpoch != cluster.counters.termEpoch()) {
-            boolean mutual = !template.affinities().preferred().isEmpty() || !template.affinities().avoided().isEmpty();
-            boolean isDrawn = profile.weights().podAffinity() > 0 && (mutual || !profile.affinity().onlyMutual());
-            kept = profile.filters(Plugin.INTER_POD_AFFINITY) ? cluster.counters.forbidding(template) : List.of();
-            drawn = isDrawn ? cluster.counters.pulling(template) : List.of();
-            wanted = isDrawn && profile.affinity().requiredWeight() > 0
-                    ? cluster.counters.requiring(template)
+            boolean hasPreferredTerms = !template.affinities().preferred().isEmpty()
+                    || !template.affinities().preferredAnti().isEmpty();
+            boolean scoresExistingTerms = profile.weights().podAffinity() > 0
+                    && (hasPreferredTerms || !profile.affinity().onlyMutual());
+            existingAntiAffinity = profile.filters(Plugin.INTER_POD_AFFINITY)
+                    ? cluster.counters.antiAffinityTerms(template)
+                    : List.of();
+            existingPreferredTerms = scoresExistingTerms ? cluster.counters.preferredTerms(template) : List.of();
+            existingRequiredAffinity = scoresExistingTerms && profile.affinity().requiredWeight() > 0
+                    ? cluster.counters.affinityTerms(template)
                     : List.of();
             List<AffinityTerm> own = template.affinities().required();
             matchesOwnAffinity = !own.isEmpty() && matcher(own).matches(template, cluster.counters::namespaceLabels);
             termEpoch = cluster.counters.termEpoch();
         }
-        if (spreadByDefault && siblingsEpoch != cluster.workloads.epoch(template.namespace())) {
-            siblingsEpoch = cluster.workloads.epoch(template.namespace());
-            LabelSelector now = cluster.workloads.siblings(template);
-            if (!now.equals(siblings)) {
-                siblings = now;
+        if (spreadByDefault && defaultSelectorEpoch != cluster.workloads.epoch(template.namespace())) {
+            defaultSelectorEpoch = cluster.workloads.epoch(template.namespace());
+            LabelSelector now = cluster.workloads.defaultSelector(template);
+            if (!now.equals(defaultSelector)) {
+                defaultSelector = now;
                 release();
                 acquire();
             }
@@ -175,31 +179,34 @@ final class PodClass {
         PodAffinities affinities = template.affinities();
         List<SpreadConstraint> constraints = spreadByDefault ? defaultSpread() : template.spread();
         if (profile.filters(Plugin.POD_TOPOLOGY_SPREAD)) {
-            hardSpread = spread(constraints);
+            hardSpread = hardConstraints(constraints);
         }
         if (profile.filters(Plugin.INTER_POD_AFFINITY)) {
             PodMatcher all = affinities.required().isEmpty() ? null : matcher(affinities.required());
-            required = all == null
+            requiredAffinity = all == null
                     ? List.of()
                     : affinities.required().stream().map(term -> counter(all, term)).toList();
-            forbidden = affinities.forbidden().stream().map(term -> counter(matcher(List.of(term)), term)).toList();
+            requiredAntiAffinity = affinities.requiredAnti().stream().map(term -> counter(matcher(List.of(term)), term))
+                    .toList();
         }
         Set<String> named = namedNodes();
         if (named != null && named.size() <= 1) {
             return; // no scoring needed; counters for each DaemonSet pod would cost a scan of all nodes
         }
-        softSpread = profile.weights().spread() > 0 ? lean(constraints) : List.of();
+        softSpread = profile.weights().spread() > 0 ? softConstraints(constraints) : List.of();
         if (profile.weights().podAffinity() == 0) {
             return;
         }
-        List<Pull> wishes = new ArrayList<>();
-        for (WeightedAffinityTerm wish : affinities.preferred()) {
-            wishes.add(new Pull(counter(matcher(List.of(wish.term())), wish.term()), wish.weight()));
+        List<PreferredTerm> preferred = new ArrayList<>();
+        for (WeightedAffinityTerm weighted : affinities.preferred()) {
+            preferred.add(
+                    new PreferredTerm(counter(matcher(List.of(weighted.term())), weighted.term()), weighted.weight()));
         }
-        for (WeightedAffinityTerm wish : affinities.avoided()) {
-            wishes.add(new Pull(counter(matcher(List.of(wish.term())), wish.term()), -wish.weight()));
+        for (WeightedAffinityTerm weighted : affinities.preferredAnti()) {
+            preferred.add(
+                    new PreferredTerm(counter(matcher(List.of(weighted.term())), weighted.term()), -weighted.weight()));
         }
-        pulls = wishes;
+        preferredTerms = preferred;
     }
 
     private void release() {
@@ -208,30 +215,30 @@ final class PodClass {
     }
 
     private List<SpreadConstraint> defaultSpread() {
-        return siblings.isEverything()
+        return defaultSelector.isEverything()
                 ? List.of()
                 : Objects.requireNonNullElse(profile.spread(), STANDARD_SPREAD).stream()
-                        .map(constraint -> constraint.counting(siblings)).toList();
+                        .map(constraint -> constraint.counting(defaultSelector)).toList();
     }
 
-    private List<Spread> spread(List<SpreadConstraint> constraints) {
+    private List<HardConstraint> hardConstraints(List<SpreadConstraint> constraints) {
         List<String> keys = keys(constraints, SpreadConstraint::hard);
-        List<Spread> hard = new ArrayList<>(0);
+        List<HardConstraint> hard = new ArrayList<>(0);
         for (SpreadConstraint constraint : constraints) {
             if (constraint.hard()) {
                 PodMatcher matcher = PodMatcher.spread(template.namespace(), counted(constraint));
                 DomainCounter pods = counter(matcher, constraint.topologyKey(), rules(keys, constraint), true);
-                hard.add(new Spread(pods, constraint.maxSkew(), constraint.minDomains(),
+                hard.add(new HardConstraint(pods, constraint.maxSkew(), constraint.minDomains(),
                         constraint.selector().matches(template.labels()) ? 1 : 0));
             }
         }
         return hard;
     }
 
-    private List<Lean> lean(List<SpreadConstraint> constraints) {
+    private List<SoftConstraint> softConstraints(List<SpreadConstraint> constraints) {
         Predicate<SpreadConstraint> soft = constraint -> !constraint.hard();
         List<String> keys = spreadNeedsLabels ? keys(constraints, soft) : List.of();
-        List<Lean> leans = new ArrayList<>(0);
+        List<SoftConstraint> softConstraints = new ArrayList<>(0);
         for (SpreadConstraint constraint : constraints) {
             if (soft.test(constraint)) {
                 boolean perNode = constraint.topologyKey().equals(SpreadConstraint.HOSTNAME_KEY);
@@ -243,11 +250,12 @@ final class PodClass {
                 DomainCounter inDomain = perNode
                         ? null
                         : counter(matcher, constraint.topologyKey(), rules(keys, constraint), false);
-                leans.add(
-                        new Lean(constraint.topologyKey(), topology, perNode, onNode, inDomain, constraint.maxSkew()));
+                softConstraints.add(
+                        new SoftConstraint(constraint.topologyKey(), topology, perNode, onNode, inDomain,
+                                constraint.maxSkew()));
             }
         }
-        return leans;
+        return softConstraints;
     }
 
     /** Returns the selector used for counting. An empty selector matches every pod but counts none. */
@@ -259,8 +267,8 @@ final class PodClass {
         return constraints.stream().filter(chosen).map(SpreadConstraint::topologyKey).distinct().sorted().toList();
     }
 
-    private NodeGate.Rules rules(List<String> keys, SpreadConstraint constraint) {
-        return new NodeGate.Rules(keys, constraint.honorsAffinity() ? template.nodes() : NodeRequirement.NONE,
+    private EligibleNodes.Rules rules(List<String> keys, SpreadConstraint constraint) {
+        return new EligibleNodes.Rules(keys, constraint.honorsAffinity() ? template.nodes() : NodeRequirement.NONE,
                 constraint.honorsTaints() ? template.tolerations() : null);
     }
 
@@ -272,7 +280,8 @@ final class PodClass {
         return counter(matcher, term.topologyKey(), null, false);
     }
 
-    private DomainCounter counter(PodMatcher matcher, String key, NodeGate.@Nullable Rules rules, boolean minimum) {
+    private DomainCounter counter(PodMatcher matcher, String key, EligibleNodes.@Nullable Rules rules,
+            boolean minimum) {
         DomainCounter counter = cluster.counters.acquire(matcher, key, rules, minimum);
         releases.add(() -> cluster.counters.release(matcher, counter));
         return counter;

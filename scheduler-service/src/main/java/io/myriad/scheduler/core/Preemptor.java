@@ -89,10 +89,10 @@ public final class Preemptor {
             return Outcome.notEligible("a terminating pod on the nominated node.");
         }
         Map<String, Integer> reasons = new HashMap<>();
-        List<Candidate> candidates = candidates(pod, diagnosis.improvable(), budgets, reasons);
+        List<Candidate> candidates = candidates(pod, diagnosis.preemptionCandidates(), budgets, reasons);
         if (candidates.isEmpty()) {
-            if (diagnosis.improvable().size() < cluster.nodes()) {
-                reasons.merge(NOT_HELPFUL, cluster.nodes() - diagnosis.improvable().size(), Integer::sum);
+            if (diagnosis.preemptionCandidates().size() < cluster.nodes()) {
+                reasons.merge(NOT_HELPFUL, cluster.nodes() - diagnosis.preemptionCandidates().size(), Integer::sum);
             }
             return new Outcome("", List.of(), Diagnosis.histogram(cluster.nodes(), "", reasons));
         }
@@ -132,11 +132,11 @@ public final class Preemptor {
             return false;
         }
         Rejection rejection = placer.reject(placer.cycle(pod), node);
-        if (rejection != null && rejection.lasting) {
+        if (rejection != null && rejection.unresolvable) {
             return false;
         }
         return node.pods.stream().anyMatch(other -> other.priority() < pod.priority() && other.terminating()
-                && other.displaced());
+                && other.preempted());
     }
 
     List<Candidate> candidates(Pod pod, List<String> nodes, Collection<DisruptionBudget> budgets,
@@ -173,12 +173,12 @@ public final class Preemptor {
             return null;
         }
         lower.sort(BY_IMPORTANCE);
-        Cycle cycle = placer.cycle(pod);
+        CycleState cycle = placer.cycle(pod);
         lower.forEach(cluster::removePod);
         cycle.pods().refresh();
         Rejection rejection = placer.reject(cycle, node);
         if (rejection != null) {
-            placer.words(cycle, node, rejection).forEach(words -> reasons.merge(words, 1, Integer::sum));
+            placer.statusMessages(cycle, node, rejection).forEach(words -> reasons.merge(words, 1, Integer::sum));
             lower.forEach(cluster::addPod);
             cycle.pods().refresh();
             return null;
@@ -198,7 +198,7 @@ public final class Preemptor {
     /**
      * Adds back the removed pods with which the preemptor still fits. Returns the number of those that remain victims.
      */
-    private int reprieve(Cycle cycle, NodeState node, List<Pod> displaced, List<Pod> victims) {
+    private int reprieve(CycleState cycle, NodeState node, List<Pod> displaced, List<Pod> victims) {
         int staying = 0;
         for (Pod other : displaced) {
             cluster.addPod(other);

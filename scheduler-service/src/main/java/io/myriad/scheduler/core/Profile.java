@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.NodeRequirement;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.device.DeviceState;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PreferredNodeTerm;
@@ -133,9 +133,9 @@ public record Profile(String schedulerName, Set<Plugin> filters, Weights weights
     }
 
     /** Returns the requirements of a pod's ResourceClaims, or none if DynamicResources is disabled. */
-    DeviceNeeds devices(DeviceState state, Pod pod) {
+    DeviceRequirements devices(DeviceState state, Pod pod) {
         return filters(Plugin.DYNAMIC_RESOURCES)
                 ? state.needs(pod, devices.searchMillis, devices.readyMillis)
-                : DeviceNeeds.NONE;
+                : DeviceRequirements.NONE;
     }
 }

@@ -39,12 +39,12 @@ enum Rejection {
 
     final Plugin plugin;
     /** Whether the status is UnschedulableAndUnresolvable: preemption cannot help. */
-    final boolean lasting;
-    final String words;
+    final boolean unresolvable;
+    final String message;
 
-    Rejection(Plugin plugin, boolean lasting, String words) {
+    Rejection(Plugin plugin, boolean unresolvable, String message) {
         this.plugin = plugin;
-        this.lasting = lasting;
-        this.words = words;
+        this.unresolvable = unresolvable;
+        this.message = message;
     }
 }

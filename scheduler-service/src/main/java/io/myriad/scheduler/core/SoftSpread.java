@@ -11,7 +11,7 @@ final class SoftSpread {
     /** The raw score of a node that lacks a required topology key. It scores 0 and is excluded from normalization. */
     static final long IGNORED = -1;
 
-    private final List<PodClass.Lean> leans;
+    private final List<PodClass.SoftConstraint> constraints;
     private final boolean needsAllLabels;
     private final double[] weights;
     private final int[] seen;
@@ -20,27 +20,27 @@ final class SoftSpread {
 
     /** @param pods a pod class with soft constraints */
     SoftSpread(PodClass pods) {
-        this.leans = pods.softSpread;
+        this.constraints = pods.softSpread;
         this.needsAllLabels = pods.spreadNeedsLabels;
-        this.weights = new double[leans.size()];
-        this.seen = new int[leans.size()];
+        this.weights = new double[constraints.size()];
+        this.seen = new int[constraints.size()];
     }
 
-    /** Counts the domains among the feasible nodes. Called once before {@link #crowd}. */
+    /** Counts the domains among the feasible nodes. Called once before {@link #rawScore}. */
     void prepare(NodeState[] feasible, int count) {
-        for (int i = 0; i < leans.size(); i++) {
+        for (int i = 0; i < constraints.size(); i++) {
             seen[i] = 0;
-            PodClass.Lean lean = leans.get(i);
+            PodClass.SoftConstraint constraint = constraints.get(i);
             round++;
-            if (marks.length < lean.topology().bound() + 1) {
-                marks = new int[lean.topology().bound() + 1];
+            if (marks.length < constraint.topology().bound() + 1) {
+                marks = new int[constraint.topology().bound() + 1];
                 round = 1;
             }
             for (int j = 0; j < count; j++) {
                 int node = feasible[j].id;
                 if (!ignored(node)) {
-                    int domain = lean.topology().domainOf(node) + 1; // nodes without the label form one more domain
-                    if (lean.perNode()) {
+                    int domain = constraint.topology().domainOf(node) + 1; // nodes without the label form one more domain
+                    if (constraint.perNode()) {
                         seen[i]++;
                     } else if (marks[domain] != round) {
                         marks[domain] = round;
@@ -54,8 +54,8 @@ final class SoftSpread {
 
     private boolean ignored(int node) {
         if (needsAllLabels) {
-            for (int i = 0; i < leans.size(); i++) {
-                if (leans.get(i).topology().domainOf(node) == Topology.NO_DOMAIN) {
+            for (int i = 0; i < constraints.size(); i++) {
+                if (constraints.get(i).topology().domainOf(node) == Topology.NO_DOMAIN) {
                     return true;
                 }
             }
@@ -64,23 +64,23 @@ final class SoftSpread {
     }
 
     /** Returns a node's raw score, or {@link #IGNORED}. */
-    long crowd(int node) {
+    long rawScore(int node) {
         if (ignored(node)) {
             return IGNORED;
         }
-        double crowd = 0;
+        double score = 0;
         for (int i = 0; i < weights.length; i++) {
-            PodClass.Lean lean = leans.get(i);
-            if (lean.topology().domainOf(node) != Topology.NO_DOMAIN) {
+            PodClass.SoftConstraint constraint = constraints.get(i);
+            if (constraint.topology().domainOf(node) != Topology.NO_DOMAIN) {
                 int pods = 0;
-                if (lean.onNode() != null) {
-                    pods = lean.onNode().onNode(node);
-                } else if (lean.inDomain() != null) {
-                    pods = lean.inDomain().around(node);
+                if (constraint.onNode() != null) {
+                    pods = constraint.onNode().onNode(node);
+                } else if (constraint.inDomain() != null) {
+                    pods = constraint.inDomain().inDomainOf(node);
                 }
-                crowd += pods * weights[i] + (lean.maxSkew() - 1);
+                score += pods * weights[i] + (constraint.maxSkew() - 1);
             }
         }
-        return Math.round(crowd);
+        return Math.round(score);
     }
 }

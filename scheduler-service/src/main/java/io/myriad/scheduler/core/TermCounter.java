@@ -27,7 +27,7 @@ final class TermCounter {
     }
 
     /** Returns the sum for the node's domain, or 0 if the node has no domain. */
-    long around(int node) {
+    long inDomainOf(int node) {
         int domain = topology.domainOf(node);
         return domain >= 0 && domain < sums.length ? sums[domain] : 0;
     }

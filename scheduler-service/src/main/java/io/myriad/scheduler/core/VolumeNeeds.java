@@ -38,10 +38,10 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
      * @param provisions whether a volume can be provisioned dynamically
      * @param topologies the allowed topologies for provisioning
      * @param capacities the CSIStorageCapacity objects of its class; null if capacity is not tracked
-     * @param madeFor the selected node for which provisioning has already started, or empty
+     * @param selectedNode the selected node for which provisioning has already started, or empty
      */
     record Unbound(ClaimSpec spec, List<PersistentVolume> free, boolean provisions, NodeRequirement topologies,
-            @Nullable List<StorageCapacity> capacities, String madeFor) {
+            @Nullable List<StorageCapacity> capacities, String selectedNode) {
         private @Nullable PersistentVolume firstOn(Node node, Set<String> taken) {
             for (PersistentVolume volume : free) {
                 if (!taken.contains(volume.name()) && volume.nodeAffinity().matches(node.name(), node.labels())) {
@@ -73,9 +73,9 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
      * The volume bindings for one node.
      *
      * @param given the static bindings: the existing volume for each claim
-     * @param made the names of the claims to provision dynamically
+     * @param dynamicProvisions the names of the claims to provision dynamically
      */
-    public record Supply(Map<ClaimSpec, PersistentVolume> given, List<String> made) {}
+    public record Supply(Map<ClaimSpec, PersistentVolume> given, List<String> dynamicProvisions) {}
 
     static VolumeNeeds refused(String why) {
         return new VolumeNeeds(why, List.of(), List.of(), List.of(), Set.of());
@@ -87,7 +87,7 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
                 && bound.stream().allMatch(
                         volume -> volume != null && volume.nodeAffinity().isNone() && volume.zones().isEmpty())
                 && unbound.stream().allMatch(claim -> claim.provisions && claim.topologies.isNone()
-                        && claim.capacities == null && claim.free.isEmpty() && claim.madeFor.isEmpty());
+                        && claim.capacities == null && claim.free.isEmpty() && claim.selectedNode.isEmpty());
     }
 
     /** Returns the VolumeBinding rejections for a node: at most one for bound claims and one for unbound claims. */
@@ -148,10 +148,10 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
     private boolean divide(Node node, Map<ClaimSpec, PersistentVolume> given, List<Unbound> made) {
         Set<String> taken = new HashSet<>();
         for (Unbound claim : unbound) {
-            if (!claim.madeFor.isEmpty() && !claim.madeFor.equals(node.name())) {
+            if (!claim.selectedNode.isEmpty() && !claim.selectedNode.equals(node.name())) {
                 return false;
             }
-            PersistentVolume volume = claim.madeFor.isEmpty() ? claim.firstOn(node, taken) : null;
+            PersistentVolume volume = claim.selectedNode.isEmpty() ? claim.firstOn(node, taken) : null;
             if (volume == null) {
                 made.add(claim);
             } else {

@@ -32,7 +32,7 @@ public final class VolumeState {
     /** The unbound volumes, including pre-bound ones, by storage class and name. */
     private final Map<String, Map<String, PersistentVolume>> free = new HashMap<>();
     /** The assumed bindings that have not been observed yet: maps a volume name to the pod's UID. */
-    private final Map<String, String> given = new HashMap<>();
+    private final Map<String, String> assumed = new HashMap<>();
     private final Map<String, StorageClass> classes = new HashMap<>();
     private final Map<String, CsiDriver> drivers = new HashMap<>();
     private final Map<String, CsiNode> driversByNode = new HashMap<>();
@@ -56,7 +56,7 @@ public final class VolumeState {
                 return some.isEmpty() ? null : some;
             });
         }
-        given.remove(name);
+        assumed.remove(name);
         set(volumes, name, volume);
         if (volume != null && volume.claimUid().isEmpty()) {
             free.computeIfAbsent(volume.className(), any -> new HashMap<>()).put(name, volume);
@@ -65,12 +65,12 @@ public final class VolumeState {
 
     /** Assumes that the volume is bound to a claim of this pod. */
     public void give(String volume, Pod pod) {
-        given.put(volume, pod.uid());
+        assumed.put(volume, pod.uid());
     }
 
     /** Reverts the assumed volume bindings of the pod with this UID. */
     public void takeBack(String pod) {
-        given.values().removeIf(pod::equals);
+        assumed.values().removeIf(pod::equals);
     }
 
     /** Adds or updates a StorageClass, or removes it if null. */
@@ -185,7 +185,7 @@ public final class VolumeState {
     /** Returns the available volumes that match a claim: pre-bound ones first, then by ascending capacity. */
     private List<PersistentVolume> free(ClaimSpec spec) {
         return free.getOrDefault(spec.className(), Map.of()).values().stream()
-                .filter(volume -> !given.containsKey(volume.name()) && spec.accepts(volume))
+                .filter(volume -> !assumed.containsKey(volume.name()) && spec.accepts(volume))
                 .sorted(Comparator.comparing((PersistentVolume volume) -> !spec.owns(volume))
                         .thenComparing(volume -> volume.capacity())
                         .thenComparing(volume -> volume.name()))

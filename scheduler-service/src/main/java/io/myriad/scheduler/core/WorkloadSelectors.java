@@ -58,7 +58,7 @@ final class WorkloadSelectors {
      * Returns a template's default selector: the conjunction of the selectors of its controller and of all Services
      * that select it. Returns {@link LabelSelector#everything()} if there are none.
      */
-    LabelSelector siblings(PodTemplate template) {
+    LabelSelector defaultSelector(PodTemplate template) {
         Namespace namespace = namespaces.get(template.namespace());
         if (namespace == null) {
             return LabelSelector.everything();

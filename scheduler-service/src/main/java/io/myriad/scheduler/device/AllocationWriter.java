@@ -129,7 +129,7 @@ final class AllocationWriter {
         ObjectNode selector = JsonNodeFactory.instance.objectNode();
         ObjectNode term = selector.putArray("nodeSelectorTerms").addObject();
         for (Search.Grant grant : grants) {
-            NodeChoice nodes = grant.slice().nodesPerDevice ? grant.device().nodes : grant.slice().nodes;
+            DeviceNodeSelection nodes = grant.slice().nodesPerDevice ? grant.device().nodes : grant.slice().nodes;
             if (!nodes.name().isEmpty() || grant.device().bindsToNode) {
                 term.removeAll();
                 term.putArray("matchFields").addObject().put("key", "metadata.name").put("operator", "In")

@@ -82,8 +82,8 @@ final class Allocator {
                 if (!selector.matches(device.selectable())) {
                     return false;
                 }
-            } catch (IllegalStateException | IllegalArgumentException failure) {
-                String message = String.valueOf(failure.getMessage());
+            } catch (IllegalStateException | IllegalArgumentException e) {
+                String message = String.valueOf(e.getMessage());
                 throw new AllocationException(whose + ": selector #" + i + " on device " + device.id
                         + ": CEL runtime error: " + message + (message.contains("no such key:") ? HINT : ""));
             }

@@ -19,7 +19,7 @@ final class Device {
 
     final DeviceId id;
     /** The nodes that can use the device, if its slice has {@code perDeviceNodeSelection}. */
-    final NodeChoice nodes;
+    final DeviceNodeSelection nodes;
     /** Whether an allocation is restricted to the node that it was made for. */
     final boolean bindsToNode;
     /** Whether the device allows multiple allocations. */
@@ -36,7 +36,7 @@ final class Device {
     Device(String driver, String pool, JsonNode given) {
         this.given = given;
         this.id = new DeviceId(driver, pool, given.path("name").asString(""));
-        this.nodes = NodeChoice.of(given);
+        this.nodes = DeviceNodeSelection.of(given);
         this.bindsToNode = given.path("bindsToNode").asBoolean(false);
         this.shared = given.path("allowMultipleAllocations").asBoolean(false);
         Map<String, Capacity> all = new LinkedHashMap<>();

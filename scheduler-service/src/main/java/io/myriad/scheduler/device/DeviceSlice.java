@@ -24,7 +24,7 @@ public final class DeviceSlice {
     final long generation;
     /** The number of slices in this generation of the pool. */
     final long count;
-    final NodeChoice nodes;
+    final DeviceNodeSelection nodes;
     final boolean nodesPerDevice;
     final List<Device> devices;
     final Map<String, Map<String, Quantity>> counterSets;
@@ -37,7 +37,7 @@ public final class DeviceSlice {
         this.pool = new PoolId(spec.path("driver").asString(""), spec.path("pool").path("name").asString(""));
         this.generation = spec.path("pool").path("generation").asLong(0);
         this.count = spec.path("pool").path("resourceSliceCount").asLong(0);
-        this.nodes = NodeChoice.of(spec);
+        this.nodes = DeviceNodeSelection.of(spec);
         this.nodesPerDevice = spec.path("perDeviceNodeSelection").asBoolean(false);
         this.devices = spec.path("devices").valueStream()
                 .map(device -> new Device(pool.driver, pool.pool, device)).toList();

@@ -182,14 +182,14 @@ public final class DeviceState {
      * @param searchMillis the timeout for allocating on one node, or 0 for none
      * @param readyMillis the timeout for the devices' binding conditions
      */
-    public DeviceNeeds needs(Pod pod, long searchMillis, long readyMillis) {
+    public DeviceRequirements needs(Pod pod, long searchMillis, long readyMillis) {
         boolean asksForClass = pod.template().extended().stream().anyMatch(one -> hasClassOf(one.resource()));
         if (pod.template().devices().isEmpty() && !asksForClass) {
-            return DeviceNeeds.NONE;
+            return DeviceRequirements.NONE;
         }
         String missing = missing(pod);
         if (!missing.isEmpty()) {
-            return DeviceNeeds.refused(missing);
+            return DeviceRequirements.refused(missing);
         }
         List<DeviceClaim> found = claims(pod);
         List<DeviceClaim> unallocated = new ArrayList<>();
@@ -208,15 +208,15 @@ public final class DeviceState {
                     ? "resource claim " + claim.key() + " is in the process of being allocated"
                     : withoutClass(claim);
             if (!refusal.isEmpty()) {
-                return DeviceNeeds.refused(refusal);
+                return DeviceRequirements.refused(refusal);
             }
             unallocated.add(claim);
         }
         if (found.isEmpty() && !asksForClass) {
-            return DeviceNeeds.NONE;
+            return DeviceRequirements.NONE;
         }
-        Map<Set<String>, DeviceNeeds.Plan> plans = new HashMap<>();
-        return new DeviceNeeds("", found, failed, asksForClass ? extended.get(pod.uid()) : null,
+        Map<Set<String>, DeviceRequirements.Plan> plans = new HashMap<>();
+        return new DeviceRequirements("", found, failed, asksForClass ? extended.get(pod.uid()) : null,
                 node -> plans.computeIfAbsent(fromClasses(pod, node), resources -> plan(pod, unallocated, resources)),
                 searchMillis == 0 ? Long.MAX_VALUE / 2 : searchMillis * 1_000_000);
     }
@@ -232,9 +232,9 @@ public final class DeviceState {
         return resources;
     }
 
-    private DeviceNeeds.Plan plan(Pod pod, List<DeviceClaim> unallocated, Set<String> resources) {
+    private DeviceRequirements.Plan plan(Pod pod, List<DeviceClaim> unallocated, Set<String> resources) {
         if (unallocated.isEmpty() && resources.isEmpty()) {
-            return DeviceNeeds.Plan.NOTHING;
+            return DeviceRequirements.Plan.NOTHING;
         }
         List<DeviceClaim> all = new ArrayList<>(unallocated);
         ExtendedClaim made = null;
@@ -244,7 +244,7 @@ public final class DeviceState {
             made = ExtendedClaim.of(pod, types);
             all.add(made.claim());
         }
-        return new DeviceNeeds.Plan(new Allocator(all, slices, classes, usage, List.copyOf(taintRules.values()),
+        return new DeviceRequirements.Plan(new Allocator(all, slices, classes, usage, List.copyOf(taintRules.values()),
                 selectors, nanos, random), made);
     }
 
@@ -263,7 +263,7 @@ public final class DeviceState {
     // ---- reservations
 
     /** Reserves the devices found on the node for the pod. Returns the claim updates to write. */
-    public List<DeviceGrant> reserve(Pod pod, DeviceNeeds needs, Node node) {
+    public List<DeviceGrant> reserve(Pod pod, DeviceRequirements needs, Node node) {
         List<DeviceGrant> grants = needs.grants(pod.uid(), node);
         for (DeviceGrant grant : grants) {
             if (grant.allocation() != null) {

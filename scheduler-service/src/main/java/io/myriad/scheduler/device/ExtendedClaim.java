@@ -35,7 +35,7 @@ public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappin
                     .filter(use -> use.resource().equals(resource)).toList();
             List<Asked> lasting = new ArrayList<>();
             for (ExtendedRequest use : uses) {
-                if (!use.brief()) {
+                if (!use.initContainer()) {
                     Asked asked = asked(use, type, use.count());
                     lasting.add(asked);
                     requests.put(asked.name, asked);
@@ -68,13 +68,13 @@ public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappin
         List<ObjectNode> own = new ArrayList<>();
         for (ExtendedRequest use : uses) {
             long there = 0;
-            for (Asked asked : use.brief() ? lasting : List.<Asked>of()) {
+            for (Asked asked : use.initContainer() ? lasting : List.<Asked>of()) {
                 if (asked.index >= use.index() && there < use.count()) {
                     there += asked.count;
                     map(mappings, use, asked.name);
                 }
             }
-            if (use.brief() && there < use.count()) {
+            if (use.initContainer() && there < use.count()) {
                 Asked more = asked(use, type, use.count() - there);
                 most = most == null || most.count < more.count ? more : most;
                 own.add(map(mappings, use, more.name));

@@ -309,9 +309,9 @@ final class Search {
         try {
             device.capacity.forEach(
                     (name, capacity) -> sums.put(name, capacity.consumed(name, asked.capacity().get(name))));
-        } catch (AllocationException failure) {
+        } catch (AllocationException e) {
             throw new AllocationException(where(claim, asked.name()) + ": checking capacity for device "
-                    + (left ? device.id : device.id.name()) + ": " + failure.getMessage());
+                    + (left ? device.id : device.id.name()) + ": " + e.getMessage());
         }
         for (Map.Entry<String, Capacity> capacity : device.capacity.entrySet()) {
             if (!capacity.getValue().permits(sums.getOrDefault(capacity.getKey(), Quantity.ZERO))) {

@@ -51,7 +51,7 @@ final class HttpExtender {
      *
      * @throws ExtenderException on a timeout or an invalid response
      */
-    JsonNode ask(String verb, JsonNode question) {
+    JsonNode send(String verb, JsonNode question) {
         URI url = URI.create(settings.url() + "/" + verb);
         HttpRequest request = HttpRequest.newBuilder(url).timeout(settings.timeout())
                 .header("Content-Type", "application/json")

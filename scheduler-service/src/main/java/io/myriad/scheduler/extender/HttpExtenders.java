@@ -73,7 +73,7 @@ public final class HttpExtenders implements Extenders {
     // ---- nodes
 
     @Override
-    public List<String> filter(Pod pod, List<String> nodes, Map<String, Refusal> refusals) {
+    public List<String> filter(Pod pod, List<String> nodes, Map<String, FailedNode> refusals) {
         List<String> left = nodes;
         for (HttpExtender extender : extenders) {
             if (!left.isEmpty() && !extender.settings.filter().isEmpty() && extender.isInterested(pod)) {
@@ -85,8 +85,8 @@ public final class HttpExtenders implements Extenders {
         return left;
     }
 
-    private List<String> filter(HttpExtender extender, Pod pod, List<String> nodes, Map<String, Refusal> refusals) {
-        JsonNode answer = extender.ask(extender.settings.filter(), about(extender, pod, nodes));
+    private List<String> filter(HttpExtender extender, Pod pod, List<String> nodes, Map<String, FailedNode> refusals) {
+        JsonNode answer = extender.send(extender.settings.filter(), about(extender, pod, nodes));
         String error = answer.path("Error").asString("");
         if (!error.isEmpty()) {
             throw new ExtenderException(error);
@@ -105,9 +105,9 @@ public final class HttpExtenders implements Extenders {
             }
         }
         answer.path("FailedNodes")
-                .forEachEntry((name, why) -> refusals.put(name, new Refusal(why.asString(""), false)));
+                .forEachEntry((name, why) -> refusals.put(name, new FailedNode(why.asString(""), false)));
         answer.path("FailedAndUnresolvableNodes")
-                .forEachEntry((name, why) -> refusals.put(name, new Refusal(why.asString(""), true)));
+                .forEachEntry((name, why) -> refusals.put(name, new FailedNode(why.asString(""), true)));
         return kept;
     }
 
@@ -137,7 +137,7 @@ public final class HttpExtenders implements Extenders {
                 continue;
             }
             try {
-                for (JsonNode one : extender.ask(extender.settings.prioritize(), about(extender, pod, nodes))) {
+                for (JsonNode one : extender.send(extender.settings.prioritize(), about(extender, pod, nodes))) {
                     scores.merge(one.path("Host").asString(""),
                             one.path("Score").asLong(0) * extender.settings.weight() * SCORE_FACTOR, Long::sum);
                 }
@@ -179,7 +179,7 @@ public final class HttpExtenders implements Extenders {
             }
         });
         Map<String, Victims> left = new HashMap<>();
-        extender.ask(extender.settings.preempt(), question).path("NodeNameToMetaVictims")
+        extender.send(extender.settings.preempt(), question).path("NodeNameToMetaVictims")
                 .forEachEntry((node, victims) -> {
                     List<Pod> chosen = new ArrayList<>();
                     for (JsonNode one : victims.path("Pods")) {
@@ -219,7 +219,7 @@ public final class HttpExtenders implements Extenders {
     }
 
     private static JsonNode bind(HttpExtender extender, Pod pod) {
-        JsonNode answer = extender.ask(extender.settings.bind(),
+        JsonNode answer = extender.send(extender.settings.bind(),
                 JsonMapper.shared().createObjectNode().put("PodName", pod.name()).put("PodNamespace", pod.namespace())
                         .put("PodUID", pod.uid()).put("Node", pod.node()));
         String error = answer.path("Error").asString("");

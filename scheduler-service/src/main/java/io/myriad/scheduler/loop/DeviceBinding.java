@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.device.DeviceState;
 import io.myriad.scheduler.model.DeviceUse;
 import io.myriad.scheduler.model.Node;
@@ -74,8 +74,8 @@ final class DeviceBinding {
     }
 
     /** Reserves the devices of a pod that is assumed on a node. */
-    void reserve(Pod pod, DeviceNeeds needs, Node node) {
-        if (needs != DeviceNeeds.NONE) {
+    void reserve(Pod pod, DeviceRequirements needs, Node node) {
+        if (needs != DeviceRequirements.NONE) {
             reserved.put(pod.uid(), state.reserve(pod, needs, node));
         }
     }

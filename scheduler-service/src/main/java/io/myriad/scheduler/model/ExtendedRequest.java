@@ -13,9 +13,10 @@ import io.myriad.api.value.Quantity;
  *
  * @param index the container's index among all containers, init containers first
  * @param place the resource's index among the container's requests, sorted by name
- * @param brief whether the container is a regular init container, which exits before the pod runs
+ * @param initContainer whether the container is a regular init container, which exits before the pod runs
  */
-public record ExtendedRequest(String container, int index, String resource, int place, long count, boolean brief) {
+public record ExtendedRequest(String container, int index, String resource, int place, long count,
+        boolean initContainer) {
     /** The prefix of a DeviceClass's implicit extended resource name. The class name follows. */
     public static final String CLASS_PREFIX = "deviceclass.resource.kubernetes.io/";
 

@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param priority its priority; higher ones are scheduled first and may preempt lower ones
  * @param node the node that it is assigned to, or empty
  * @param terminating whether it is being deleted
- * @param displaced whether it is terminating because of preemption
+ * @param preempted whether it is terminating because of preemption
  * @param startMillis its start time in epoch milliseconds, or 0 if it has not started
  * @param pending the fields needed only while it is unscheduled; null afterwards
  */
 public record Pod(String uid, String name, PodTemplate template, int priority, String node, boolean terminating,
-        boolean displaced, long startMillis, @Nullable Pending pending) {
+        boolean preempted, long startMillis, @Nullable Pending pending) {
     /**
      * The fields of an unscheduled pod.
      *
      * @param schedulerName its {@code spec.schedulerName}
-     * @param gated whether it has scheduling gates
+     * @param gated whether scheduling gates or missing ResourceClaims hold it back
      * @param nominatedNode its {@code status.nominatedNodeName}, or empty
      * @param preempts whether its preemption policy allows preempting lower-priority pods
      * @param condition its {@code PodScheduled} condition, or null
@@ -43,12 +43,12 @@ public record Pod(String uid, String name, PodTemplate template, int priority, S
 
     /** Returns a copy with another pending state. */
     public Pod with(Pending newPending) {
-        return new Pod(uid, name, template, priority, node, terminating, displaced, startMillis, newPending);
+        return new Pod(uid, name, template, priority, node, terminating, preempted, startMillis, newPending);
     }
 
     /** Returns a copy that is assigned to a node. */
     public Pod on(String newNode) {
-        return new Pod(uid, name, template, priority, newNode, terminating, displaced, startMillis,
+        return new Pod(uid, name, template, priority, newNode, terminating, preempted, startMillis,
                 pending);
     }
 }

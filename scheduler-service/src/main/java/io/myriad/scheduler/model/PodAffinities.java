@@ -6,19 +6,19 @@ import java.util.List;
  * A pod's inter-pod affinity and anti-affinity terms.
  *
  * @param required the required affinity terms, all of which must be satisfied
- * @param forbidden the required anti-affinity terms
+ * @param requiredAnti the required anti-affinity terms
  * @param preferred the preferred affinity terms
- * @param avoided the preferred anti-affinity terms
+ * @param preferredAnti the preferred anti-affinity terms
  */
-public record PodAffinities(List<AffinityTerm> required, List<AffinityTerm> forbidden,
-        List<WeightedAffinityTerm> preferred, List<WeightedAffinityTerm> avoided) {
+public record PodAffinities(List<AffinityTerm> required, List<AffinityTerm> requiredAnti,
+        List<WeightedAffinityTerm> preferred, List<WeightedAffinityTerm> preferredAnti) {
     /** The value for a pod without terms. */
     public static final PodAffinities NONE = new PodAffinities(List.of(), List.of(), List.of(), List.of());
 
     public PodAffinities {
         required = List.copyOf(required);
-        forbidden = List.copyOf(forbidden);
+        requiredAnti = List.copyOf(requiredAnti);
         preferred = List.copyOf(preferred);
-        avoided = List.copyOf(avoided);
+        preferredAnti = List.copyOf(preferredAnti);
     }
 }

@@ -176,8 +176,9 @@ final class QueueingHints {
             case ClusterEvent.NodeChanged changed -> changed.before() == null
                     || topologyChanged(pod, changed.before(), changed.now());
             case ClusterEvent.PodPlaced placed -> isMeantByAll(pod, placed.pod().template());
-            case ClusterEvent.PodRemoved removed -> isMeantByAny(pod.affinities().forbidden(), removed.pod().template())
-                    || isMeantByAny(removed.pod().template().affinities().forbidden(), pod);
+            case ClusterEvent.PodRemoved removed ->
+                isMeantByAny(pod.affinities().requiredAnti(), removed.pod().template())
+                        || isMeantByAny(removed.pod().template().affinities().requiredAnti(), pod);
             case ClusterEvent.PodChanged changed -> !changed.before().template().labels()
                     .equals(changed.now().template().labels());
         };
@@ -188,10 +189,10 @@ final class QueueingHints {
      * pods' terms.
      */
     private static boolean topologyChanged(PodTemplate pod, Node before, Node now) {
-        if (pod.affinities().required().isEmpty() && pod.affinities().forbidden().isEmpty()) {
+        if (pod.affinities().required().isEmpty() && pod.affinities().requiredAnti().isEmpty()) {
             return !before.labels().equals(now.labels());
         }
-        for (List<AffinityTerm> terms : List.of(pod.affinities().required(), pod.affinities().forbidden())) {
+        for (List<AffinityTerm> terms : List.of(pod.affinities().required(), pod.affinities().requiredAnti())) {
             for (AffinityTerm term : terms) {
                 if (!Objects.equals(before.labels().get(term.topologyKey()),
                         now.labels().get(term.topologyKey()))) {
@@ -204,7 +205,7 @@ final class QueueingHints {
 
     private static boolean isMeantByAll(PodTemplate pod, PodTemplate other) {
         for (AffinityTerm term : pod.affinities().required()) {
-            if (!mayMean(term, other)) {
+            if (!mayMatch(term, other)) {
                 return false;
             }
         }
@@ -213,7 +214,7 @@ final class QueueingHints {
 
     private static boolean isMeantByAny(List<AffinityTerm> terms, PodTemplate other) {
         for (AffinityTerm term : terms) {
-            if (mayMean(term, other)) {
+            if (mayMatch(term, other)) {
                 return true;
             }
         }
@@ -224,7 +225,7 @@ final class QueueingHints {
      * Whether a term may match a pod. Namespace labels are not available here, so a namespace selector matches any
      * namespace.
      */
-    private static boolean mayMean(AffinityTerm term, PodTemplate other) {
+    private static boolean mayMatch(AffinityTerm term, PodTemplate other) {
         return term.selectsNamespaces()
                 ? term.selector().matches(other.labels())
                 : term.matches(other.namespace(), Map.of(), other.labels());

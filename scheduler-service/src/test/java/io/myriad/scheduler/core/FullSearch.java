@@ -173,13 +173,13 @@ final class FullSearch {
                 return false;
             }
         }
-        for (AffinityTerm term : pod.affinities().forbidden()) {
+        for (AffinityTerm term : pod.affinities().requiredAnti()) {
             if (around(node, term.topologyKey()).stream().anyMatch(other -> means(term, other.template()))) {
                 return false;
             }
         }
         for (Pod other : pods.values()) {
-            for (AffinityTerm term : other.template().affinities().forbidden()) {
+            for (AffinityTerm term : other.template().affinities().requiredAnti()) {
                 if (means(term, pod) && around(node, term.topologyKey()).contains(other)) {
                     return false;
                 }
@@ -298,7 +298,7 @@ final class FullSearch {
         for (WeightedAffinityTerm wish : pod.affinities().preferred()) {
             sum += wish.weight() * meant(pod, wish.term(), node);
         }
-        for (WeightedAffinityTerm wish : pod.affinities().avoided()) {
+        for (WeightedAffinityTerm wish : pod.affinities().preferredAnti()) {
             sum -= wish.weight() * meant(pod, wish.term(), node);
         }
         for (Pod other : pods.values()) {
@@ -308,7 +308,7 @@ final class FullSearch {
             for (WeightedAffinityTerm wish : other.template().affinities().preferred()) {
                 sum += wish.weight() * felt(pod, other, wish.term(), node);
             }
-            for (WeightedAffinityTerm wish : other.template().affinities().avoided()) {
+            for (WeightedAffinityTerm wish : other.template().affinities().preferredAnti()) {
                 sum -= wish.weight() * felt(pod, other, wish.term(), node);
             }
         }

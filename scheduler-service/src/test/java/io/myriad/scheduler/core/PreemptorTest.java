@@ -154,11 +154,11 @@ class PreemptorTest {
                 if (!outcome.victims().isEmpty()) {
                     outcome.victims().forEach(cluster::removePod);
                     assertThat(outcome.victims()).allMatch(victim -> victim.priority() < pod.priority());
-                    assertThat(placer.takes(placer.cycle(pod), cluster.state(outcome.node())))
+                    assertThat(placer.isFeasible(placer.cycle(pod), cluster.state(outcome.node())))
                             .as("seed %d", seed).isTrue();
                     for (Pod victim : outcome.victims()) { // each one is needed
                         cluster.addPod(victim);
-                        assertThat(placer.takes(placer.cycle(pod), cluster.state(outcome.node())))
+                        assertThat(placer.isFeasible(placer.cycle(pod), cluster.state(outcome.node())))
                                 .as("seed %d", seed).isFalse();
                         cluster.removePod(victim);
                     }

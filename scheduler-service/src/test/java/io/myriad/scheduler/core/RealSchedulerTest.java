@@ -32,7 +32,7 @@ import io.myriad.scheduler.device.AllocationTexts;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceClass;
 import io.myriad.scheduler.device.DeviceGrant;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.device.DeviceSlice;
 import io.myriad.scheduler.device.DeviceTaintRule;
 import io.myriad.scheduler.model.Attachment;
@@ -164,7 +164,7 @@ class RealSchedulerTest {
         Pod pod = myriad.pods.read(ObjectBytes.of(JsonWriter.write(json)));
         List<String> possible = new ArrayList<>();
         for (String node : real.feasible) {
-            DeviceNeeds needs = Profile.standard("a").devices(myriad.cluster.devices(), pod);
+            DeviceRequirements needs = Profile.standard("a").devices(myriad.cluster.devices(), pod);
             List<DeviceGrant> grants = myriad.cluster.devices().reserve(pod, needs, myriad.cluster.node(node));
             myriad.cluster.devices().release(pod);
             if (grants.isEmpty()) {
@@ -212,7 +212,8 @@ class RealSchedulerTest {
     private static String refusal(Myriad myriad, RealScheduler.Verdict real, Pod pod, Decision.Refuse refuse) {
         Diagnosis diagnosis = refuse.diagnosis();
         Map<String, Set<String>> victims = new TreeMap<>();
-        List<Preemptor.Candidate> candidates = myriad.preemptor.candidates(pod, diagnosis.improvable(), myriad.budgets,
+        List<Preemptor.Candidate> candidates = myriad.preemptor.candidates(pod, diagnosis.preemptionCandidates(),
+                myriad.budgets,
                 new TreeMap<>());
         for (Preemptor.Candidate candidate : candidates) {
             victims.put(candidate.node().name,

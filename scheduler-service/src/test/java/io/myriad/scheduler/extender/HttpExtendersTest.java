@@ -35,7 +35,7 @@ import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Nodes;
 import io.myriad.scheduler.core.Profile;
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Pod;
 
 import static io.myriad.scheduler.core.Pods.pods;
@@ -113,21 +113,22 @@ class HttpExtendersTest {
     void haveASayInDecisions() throws IOException {
         answers.put("filter", "{'NodeNames':['a','c'],'FailedNodes':{'b':'no licence'}}");
         answers.put("prioritize", "[{'Host':'a','Score':1},{'Host':'c','Score':2}]");
-        assertThat(decide(extenders(true, false, PATIENCE))).isEqualTo(new Decision.Place("c", 3, 2, DeviceNeeds.NONE));
+        assertThat(decide(extenders(true, false, PATIENCE)))
+                .isEqualTo(new Decision.Place("c", 3, 2, DeviceRequirements.NONE));
         assertThat(questions.get("filter").at("/Pod/name").asString()).isEqualTo("p");
         assertThat(questions.get("filter").path("NodeNames")).hasSize(3);
         answers.put("filter", "{'NodeNames':[],'FailedNodes':{'b':'no licence','a':'no licence'},"
                 + "'FailedAndUnresolvableNodes':{'c':'too old'}}");
         Decision.Refuse refusal = (Decision.Refuse) decide(extenders(true, false, PATIENCE));
         assertThat(refusal.diagnosis().message("")).isEqualTo("0/3 nodes are available: 1 too old, 2 no licence.");
-        assertThat(refusal.diagnosis().improvable()).containsExactlyInAnyOrder("a", "b");
+        assertThat(refusal.diagnosis().preemptionCandidates()).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
     void areToldNodesUnlessNamesAreEnough() throws IOException {
         answers.put("filter", "{'Nodes':{'items':[{'metadata':{'name':'b'}}]}}");
         assertThat(decide(extenders(false, false, PATIENCE)))
-                .isEqualTo(new Decision.Place("b", 3, 1, DeviceNeeds.NONE));
+                .isEqualTo(new Decision.Place("b", 3, 1, DeviceRequirements.NONE));
         assertThat(questions.get("filter").at("/Nodes/items")).hasSize(3);
     }
 

@@ -29,7 +29,7 @@ final class FakeWriter implements PodWriter {
 
     @Override
     public void supply(Pod pod, VolumeNeeds.Supply volumes) {
-        provided.add(volumes.made() + " for " + pod.name() + " on " + pod.node());
+        provided.add(volumes.dynamicProvisions() + " for " + pod.name() + " on " + pod.node());
     }
 
     @Override

@@ -137,9 +137,9 @@ class PodReaderTest {
                 + "'topologySpreadConstraints':[{'maxSkew':2,'topologyKey':'z','whenUnsatisfiable':'DoNotSchedule',"
                 + "'matchLabelKeys':['app','none'],'labelSelector':{'matchLabels':{'x':'y'}},'nodeTaintsPolicy':'Honor'}]",
                 "").template();
-        assertThat(template.affinities().forbidden()).containsExactly(
+        assertThat(template.affinities().requiredAnti()).containsExactly(
                 new AffinityTerm(Set.of("ns"), LabelSelector.nothing(), LabelSelector.everything(), "k"));
-        assertThat(template.affinities().avoided()).containsExactly(new WeightedAffinityTerm(7,
+        assertThat(template.affinities().preferredAnti()).containsExactly(new WeightedAffinityTerm(7,
                 new AffinityTerm(Set.of(), LabelSelector.everything(), LabelSelector.nothing(), "k")));
         assertThat(template.spread()).containsExactly(new SpreadConstraint(2, "z", true,
                 LabelSelector.parse("app=web,x=y"), 1, true, true));

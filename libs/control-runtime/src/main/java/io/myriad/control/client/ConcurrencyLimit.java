@@ -21,10 +21,10 @@ final class ConcurrencyLimit {
     interface Request {
         /** Sends the request. Returns null if it has been cancelled. Must not throw. */
         @Nullable
-        CompletableFuture<Answer> send();
+        CompletableFuture<RawResponse> send();
 
         /** Receives the response or the error. May block, since the request's slot has already been released. */
-        void answered(@Nullable Answer answer, @Nullable Throwable error);
+        void answered(@Nullable RawResponse answer, @Nullable Throwable error);
     }
 
     private final int max;
@@ -32,7 +32,7 @@ final class ConcurrencyLimit {
     private final LongSupplier nanoTime;
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
     private double limit;
-    private int underWay;
+    private int inFlight;
     private long halvedAtNanos;
     private boolean closed;
 
@@ -55,8 +55,8 @@ final class ConcurrencyLimit {
      */
     void submit(Request request, boolean again) {
         synchronized (this) {
-            if (closed || underWay < limit()) {
-                underWay++;
+            if (closed || inFlight < limit()) {
+                inFlight++;
             } else if (again) {
                 waiting.addFirst(request);
                 return;
@@ -72,7 +72,7 @@ final class ConcurrencyLimit {
 
     private void send(Request request) {
         long sentNanos = nanoTime.getAsLong();
-        CompletableFuture<Answer> sent = request.send();
+        CompletableFuture<RawResponse> sent = request.send();
         if (sent == null) {
             over(null, sentNanos);
             return;
@@ -83,12 +83,12 @@ final class ConcurrencyLimit {
         });
     }
 
-    private void over(@Nullable Answer answer, long sentNanos) {
+    private void over(@Nullable RawResponse answer, long sentNanos) {
         synchronized (this) {
             if (answer != null) {
                 adapt(answer.overloaded(), sentNanos);
             }
-            underWay--;
+            inFlight--;
         }
         for (Request next = next(); next != null; next = next()) {
             Request due = next;
@@ -100,16 +100,16 @@ final class ConcurrencyLimit {
         if (!overloaded) {
             limit = Math.min(max, limit + 1 / limit);
         } else if (sentNanos - halvedAtNanos >= 0) { // Requests sent before the last decrease say nothing about the new limit.
-            limit = Math.max(1, Math.min(limit, underWay) / 2);
+            limit = Math.max(1, Math.min(limit, inFlight) / 2);
             halvedAtNanos = nanoTime.getAsLong();
         }
     }
 
     private synchronized @Nullable Request next() {
-        if (waiting.isEmpty() || underWay >= limit()) {
+        if (waiting.isEmpty() || inFlight >= limit()) {
             return null;
         }
-        underWay++;
+        inFlight++;
         return waiting.remove();
     }
 
@@ -130,7 +130,7 @@ final class ConcurrencyLimit {
             closed = true;
             left = List.copyOf(waiting);
             waiting.clear();
-            underWay += left.size();
+            inFlight += left.size();
         }
         left.forEach(this::send);
     }

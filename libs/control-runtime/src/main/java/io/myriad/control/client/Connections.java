@@ -68,7 +68,7 @@ final class Connections implements AutoCloseable {
                     retire(open.get(i));
                 }
             }
-            Connection best = emptiest(server);
+            Connection best = leastLoaded(server);
             if (best == null || best.streams > 0 && count(server) < options.connections()) {
                 best = new Connection(opener.open(server, identity), server, identity);
                 open.add(best);
@@ -78,7 +78,7 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    private @Nullable Connection emptiest(URI server) {
+    private @Nullable Connection leastLoaded(URI server) {
         Connection best = null;
         for (Connection one : open) {
             if (isUsable(one, server)

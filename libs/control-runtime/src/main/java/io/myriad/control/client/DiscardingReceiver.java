@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Counts and discards the body of a successful response. The body of an error is kept, since it holds the Status. */
-final class DiscardingReceiver extends AnswerReceiver {
+final class DiscardingReceiver extends BufferingReceiver {
     private final AtomicLong discardedBytes;
     private boolean successful;
 

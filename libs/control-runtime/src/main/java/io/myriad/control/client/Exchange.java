@@ -23,7 +23,7 @@ final class Exchange implements ConcurrencyLimit.Request {
     private final Transport transport;
     private final ApiRequest request;
     private final BooleanSupplier admitted;
-    private final Supplier<AnswerReceiver> receivers;
+    private final Supplier<BufferingReceiver> receivers;
     private final long timeoutMillis;
     private final CompletableFuture<ApiResponse> result = new CompletableFuture<>();
     private volatile Transport.@Nullable Attempt running;
@@ -32,11 +32,11 @@ final class Exchange implements ConcurrencyLimit.Request {
 
     /** @param admitted whether the request may be sent; checked before each attempt */
     Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted) {
-        this(transport, request, admitted, AnswerReceiver::new);
+        this(transport, request, admitted, BufferingReceiver::new);
     }
 
     /** @param receivers creates the receiver of each attempt */
-    Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted, Supplier<AnswerReceiver> receivers) {
+    Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted, Supplier<BufferingReceiver> receivers) {
         this.receivers = receivers;
         this.transport = transport;
         this.request = request;
@@ -57,7 +57,7 @@ final class Exchange implements ConcurrencyLimit.Request {
     }
 
     @Override
-    public @Nullable CompletableFuture<Answer> send() {
+    public @Nullable CompletableFuture<RawResponse> send() {
         if (result.isDone()) {
             return null;
         }
@@ -108,7 +108,7 @@ final class Exchange implements ConcurrencyLimit.Request {
     }
 
     @Override
-    public void answered(@Nullable Answer response, @Nullable Throwable error) {
+    public void answered(@Nullable RawResponse response, @Nullable Throwable error) {
         Transport.Attempt attempt = Objects.requireNonNull(running);
         TransportException failure = transport.finished(attempt, request, response, error);
         if (result.isDone()) {
@@ -124,7 +124,7 @@ final class Exchange implements ConcurrencyLimit.Request {
         }
     }
 
-    private void refused(Answer response) {
+    private void refused(RawResponse response) {
         StatusException why = StatusReader.read(response.status(), response.body());
         long retryAfterSeconds = response.retryAfterSeconds();
         long delay = -1;

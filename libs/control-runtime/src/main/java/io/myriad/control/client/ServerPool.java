@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Selects the API server for requests. The current one is used until a connection fails, it rejects several consecutive
@@ -35,20 +36,20 @@ final class ServerPool {
     private volatile Server current;
     private int refusals;
     /** The time at which the full burst of server changes is available again. */
-    private long restedAtNanos;
+    private long burstRefilledAtNanos;
 
     ServerPool(List<URI> uris, LongSupplier nanoTime, RandomGenerator random) {
         if (uris.isEmpty()) {
             throw new IllegalArgumentException("no server");
         }
-        this.servers = java.util.stream.IntStream.range(0, uris.size()).mapToObj(i -> new Server(uris.get(i), i))
+        this.servers = IntStream.range(0, uris.size()).mapToObj(i -> new Server(uris.get(i), i))
                 .toList();
         this.failedAtNanos = new long[uris.size()];
         this.failed = new boolean[uris.size()];
         this.nanoTime = nanoTime;
         this.random = random;
         this.current = servers.get(random.nextInt(servers.size()));
-        this.restedAtNanos = nanoTime.getAsLong();
+        this.burstRefilledAtNanos = nanoTime.getAsLong();
     }
 
     int size() {
@@ -100,13 +101,13 @@ final class ServerPool {
     }
 
     /** Handles a GOAWAY by switching servers, unless the client has switched too often. */
-    void sentAway(URI server) {
+    void onGoAway(URI server) {
         lock.lock();
         try {
             long now = nanoTime.getAsLong();
-            long rested = Math.max(0, restedAtNanos - now) + MOVE_INTERVAL_NANOS;
+            long rested = Math.max(0, burstRefilledAtNanos - now) + MOVE_INTERVAL_NANOS;
             if (current.uri.equals(server) && rested <= MOVES_MAX * MOVE_INTERVAL_NANOS) {
-                restedAtNanos = now + rested;
+                burstRefilledAtNanos = now + rested;
                 leave(current);
             }
         } finally {

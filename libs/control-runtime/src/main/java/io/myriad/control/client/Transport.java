@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -100,10 +101,10 @@ final class Transport implements AutoCloseable {
      * Schedules a short task, or runs it immediately if the client is closed. Cancelling the returned future prevents
      * it from running.
      */
-    java.util.concurrent.Future<?> after(long delayNanos, Runnable task) {
+    Future<?> after(long delayNanos, Runnable task) {
         try {
             return timer.schedule(() -> executor.execute(task), delayNanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
+        } catch (RejectedExecutionException e) {
             executor.execute(task);
             return CompletableFuture.completedFuture(null);
         }
@@ -119,22 +120,22 @@ final class Transport implements AutoCloseable {
             }
         }
         try {
-            return network.connect(server, identity, () -> servers.sentAway(server));
+            return network.connect(server, identity, () -> servers.onGoAway(server));
         } catch (SSLException e) {
             throw new TransportException("cannot use the client's certificate: " + e.getMessage(), false, e);
         }
     }
 
     /** One attempt of a request. Cancelling {@code answer} resets the stream. */
-    record Attempt(CompletableFuture<Answer> answer, ServerPool.Server server, Connections.Connection connection,
+    record Attempt(CompletableFuture<RawResponse> answer, ServerPool.Server server, Connections.Connection connection,
             long startNanos) {}
 
     /** Sends one attempt of a request. */
-    Attempt attempt(ApiRequest request, AnswerReceiver receiver) {
+    Attempt attempt(ApiRequest request, BufferingReceiver receiver) {
         ServerPool.Server server = servers.current();
         Connections.Connection connection = connections.acquire(server.uri());
         long startNanos = nanoTime();
-        CompletableFuture<Answer> answer = receiver.answer;
+        CompletableFuture<RawResponse> answer = receiver.answer;
         try {
             HttpCall call = connection.http.send(httpRequest(request, server.uri()), receiver);
             answer.whenComplete((response, error) -> {
@@ -171,7 +172,7 @@ final class Transport implements AutoCloseable {
      * Records an attempt's outcome in the metrics and the server pool. Returns the exception for the caller, or null.
      */
     @Nullable
-    TransportException finished(Attempt attempt, ApiRequest request, @Nullable Answer response,
+    TransportException finished(Attempt attempt, ApiRequest request, @Nullable RawResponse response,
             @Nullable Throwable error) {
         String code = response == null ? "<error>" : Integer.toString(response.status());
         metrics.answered(code, request.method(), attempt.server.uri().getAuthority(),
@@ -204,8 +205,8 @@ final class Transport implements AutoCloseable {
         watches.add(watch);
         try {
             openingWatches.submit(watch, false);
-        } catch (TransportException tooMany) {
-            watch.endUnsent(tooMany);
+        } catch (TransportException e) {
+            watch.endUnsent(e);
         }
         return watch;
     }
@@ -255,7 +256,7 @@ final class Transport implements AutoCloseable {
          * Completes without a response, which would adjust the limit: one unavailable resource must not slow down other
          * watches.
          */
-        private final CompletableFuture<Answer> begun = new CompletableFuture<>();
+        private final CompletableFuture<RawResponse> begun = new CompletableFuture<>();
         private volatile @Nullable Attempt attempt;
         private volatile @Nullable WatchStream stream;
         private volatile boolean stopped;
@@ -266,7 +267,7 @@ final class Transport implements AutoCloseable {
         }
 
         @Override
-        public @Nullable CompletableFuture<Answer> send() {
+        public @Nullable CompletableFuture<RawResponse> send() {
             if (stopped) {
                 endUnsent(null);
                 return null;
@@ -287,7 +288,7 @@ final class Transport implements AutoCloseable {
         }
 
         @Override
-        public void answered(@Nullable Answer answer, @Nullable Throwable error) {
+        public void answered(@Nullable RawResponse answer, @Nullable Throwable error) {
             // The receiver notifies the listener.
         }
 
@@ -296,7 +297,7 @@ final class Transport implements AutoCloseable {
             listener.closed(why);
         }
 
-        private void finish(Attempt started, @Nullable Answer response, @Nullable Throwable error) {
+        private void finish(Attempt started, @Nullable RawResponse response, @Nullable Throwable error) {
             watches.remove(this);
             begun.complete(null);
             WatchStream opened = stream;
@@ -318,7 +319,7 @@ final class Transport implements AutoCloseable {
         }
 
         /** Receives the response to a watch request: an event stream or an error. */
-        private final class Receiver extends AnswerReceiver {
+        private final class Receiver extends BufferingReceiver {
             private @Nullable WatchStream opened;
 
             @Override

@@ -15,7 +15,7 @@ final class WatchStream {
     private final LongSupplier nanoTime;
     private final WatchFrames frames;
     private final boolean protobuf;
-    private final ReentrantLock turn = new ReentrantLock(); // the listener is called by one thread at a time
+    private final ReentrantLock lock = new ReentrantLock(); // the listener is called by one thread at a time
     private boolean over;
     private volatile long lastPieceNanos;
 
@@ -34,13 +34,13 @@ final class WatchStream {
 
     /** Notifies the listener that the watch is established. */
     void open() {
-        turn.lock();
+        lock.lock();
         try {
             if (!over) {
                 listener.opened();
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
@@ -50,27 +50,27 @@ final class WatchStream {
      */
     void accept(byte[] piece) {
         lastPieceNanos = nanoTime.getAsLong();
-        turn.lock();
+        lock.lock();
         try {
             String problem = over ? null : frames.accept(piece, 0, piece.length);
             if (problem != null) {
                 throw new TransportException(problem, true, null);
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     /** Calls the listener's {@code closed}, after any event that is currently being handled. */
     void finish(@Nullable Throwable why) {
-        turn.lock();
+        lock.lock();
         try {
             if (!over) {
                 over = true;
                 listener.closed(why);
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 

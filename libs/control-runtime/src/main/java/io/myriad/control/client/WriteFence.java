@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class WriteFence {
     private final BooleanSupplier leads;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Set<CompletableFuture<?>> underWay = new HashSet<>();
+    private final Set<CompletableFuture<?>> inFlight = new HashSet<>();
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private volatile boolean open;
-    private boolean doubtful;
+    private boolean outcomeUnknown;
     private @Nullable CompletableFuture<Void> closing;
 
     /**
@@ -57,10 +57,10 @@ public final class WriteFence {
             if (closing != null) {
                 return closing;
             }
-            if (underWay.isEmpty()) {
+            if (inFlight.isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
-            doubtful = false;
+            outcomeUnknown = false;
             drained = new CompletableFuture<>();
             closing = drained;
         } finally {
@@ -74,7 +74,7 @@ public final class WriteFence {
         List<CompletableFuture<?>> left;
         lock.lock();
         try {
-            left = closing == drained ? List.copyOf(underWay) : List.of();
+            left = closing == drained ? List.copyOf(inFlight) : List.of();
         } finally {
             lock.unlock();
         }
@@ -119,7 +119,7 @@ public final class WriteFence {
                 return CompletableFuture.failedFuture(refusal(false));
             }
             answer = write.get();
-            underWay.add(answer);
+            inFlight.add(answer);
         } finally {
             lock.unlock();
         }
@@ -140,14 +140,14 @@ public final class WriteFence {
         boolean inDoubt = false;
         lock.lock();
         try {
-            underWay.remove(write);
+            inFlight.remove(write);
             Throwable cause = Transport.unwrap(error);
-            doubtful |= cause instanceof CancellationException
+            outcomeUnknown |= cause instanceof CancellationException
                     || cause instanceof TransportException broken && broken.mayHaveBeenSent();
-            if (closing != null && underWay.isEmpty()) {
+            if (closing != null && inFlight.isEmpty()) {
                 drained = closing;
                 closing = null;
-                inDoubt = doubtful;
+                inDoubt = outcomeUnknown;
             }
         } finally {
             lock.unlock();

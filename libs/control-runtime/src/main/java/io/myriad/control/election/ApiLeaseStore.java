@@ -1,5 +1,6 @@
 package io.myriad.control.election;
 
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -79,7 +80,7 @@ public final class ApiLeaseStore implements LeaseStore {
 
     private LeaseRecord write(String method, String text, ObjectNode lease, long timeoutMillis) {
         return keep(client.send(ApiRequest.of(method, text)
-                .withBody(ApiRequest.JSON, lease.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                .withBody(ApiRequest.JSON, lease.toString().getBytes(StandardCharsets.UTF_8))
                 .withTimeoutMillis(timeoutMillis)).tree());
     }
 

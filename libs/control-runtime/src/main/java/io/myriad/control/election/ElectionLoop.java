@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerFactory;
@@ -46,7 +47,7 @@ public final class ElectionLoop implements AutoCloseable {
 
     /** Returns the spec of the informer for one Lease, as used by {@link #watch}. */
     public static InformerSpec<LeaseRecord> lease(String namespace, String name) {
-        return InformerSpec.<LeaseRecord>of(io.myriad.control.client.Resources.LEASES,
+        return InformerSpec.<LeaseRecord>of(Resources.LEASES,
                 object -> ApiLeaseStore.read(object.tree())).in(namespace)
                 .select(Selection.fields("metadata.name=" + name));
     }

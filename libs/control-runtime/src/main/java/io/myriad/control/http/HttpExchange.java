@@ -21,7 +21,7 @@ final class HttpExchange implements HttpCall {
     private static final int UNREAD_BYTES_MAX = 128 << 10;
 
     /** The stream or connection on which the exchange runs. All methods are called on the event loop. */
-    interface Carrier {
+    interface Stream {
         /** Returns the withheld flow control credit, once the receiver has caught up. */
         void resume();
 
@@ -38,10 +38,10 @@ final class HttpExchange implements HttpCall {
     private final Queue<Runnable> events = new ArrayDeque<>(4);
     private int unreadBytes;
     private boolean delivering;
-    private boolean heldBack;
+    private boolean creditWithheld;
     private boolean cancelled;
     // This and the next field are confined to the event loop.
-    private @Nullable Carrier carrier;
+    private @Nullable Stream stream;
     private boolean ended;
 
     HttpExchange(HttpRequest request, HttpReceiver receiver, Executor threads, EventLoop loop) {
@@ -54,8 +54,8 @@ final class HttpExchange implements HttpCall {
     // ---- on the event loop
 
     /** Assigns the stream or connection on which the request is sent. */
-    void begin(Carrier newCarrier) {
-        carrier = newCarrier;
+    void begin(Stream newStream) {
+        stream = newStream;
     }
 
     /** Whether the exchange has completed, failed or been cancelled. */
@@ -68,7 +68,7 @@ final class HttpExchange implements HttpCall {
     }
 
     /**
-     * Queues a copy of the data. Returns false if flow control credit must be withheld until {@link Carrier#resume}.
+     * Queues a copy of the data. Returns false if flow control credit must be withheld until {@link Stream#resume}.
      */
     boolean data(ByteBuf data) {
         int length = data.readableBytes();
@@ -106,8 +106,8 @@ final class HttpExchange implements HttpCall {
             }
             events.add(event);
             unreadBytes += bytes;
-            heldBack |= unreadBytes > UNREAD_BYTES_MAX;
-            return !heldBack;
+            creditWithheld |= unreadBytes > UNREAD_BYTES_MAX;
+            return !creditWithheld;
         } finally {
             lock.unlock();
         }
@@ -130,7 +130,7 @@ final class HttpExchange implements HttpCall {
     private void cancelNow() {
         if (!ended) {
             ended = true;
-            Carrier active = carrier;
+            Stream active = stream;
             if (active != null) {
                 active.cancel();
             }
@@ -138,7 +138,7 @@ final class HttpExchange implements HttpCall {
     }
 
     private void resume() {
-        Carrier active = carrier;
+        Stream active = stream;
         if (active != null) {
             active.resume();
         }
@@ -169,10 +169,10 @@ final class HttpExchange implements HttpCall {
         lock.lock();
         try {
             unreadBytes -= bytes;
-            if (!heldBack || unreadBytes > UNREAD_BYTES_MAX / 2) {
+            if (!creditWithheld || unreadBytes > UNREAD_BYTES_MAX / 2) {
                 return;
             }
-            heldBack = false;
+            creditWithheld = false;
         } finally {
             lock.unlock();
         }

@@ -49,13 +49,13 @@ public final class Network {
      *
      * @param server the server's URL, whose scheme determines whether TLS is used
      * @param identity the client certificate and key, or null; the same instance until they are rotated
-     * @param sentAway called at most once, on GOAWAY or {@code Connection: close}; must not block
+     * @param onGoAway called at most once, on GOAWAY or {@code Connection: close}; must not block
      * @throws SSLException if the certificate or key is unusable
      */
-    public ServerConnection connect(URI server, @Nullable CredentialChain identity, Runnable sentAway)
+    public ServerConnection connect(URI server, @Nullable CredentialChain identity, Runnable onGoAway)
             throws SSLException {
         return new NetworkConnection(server, server.getScheme().equals("https") ? tls(identity) : null, proxy,
-                Loops.ALL.next(), threads, sentAway);
+                Loops.ALL.next(), threads, onGoAway);
     }
 
     /** Returns the TLS context that all connections with this identity share. */

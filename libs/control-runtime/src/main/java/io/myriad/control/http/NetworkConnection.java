@@ -41,19 +41,19 @@ final class NetworkConnection implements ServerConnection {
     private final @Nullable URI proxy;
     private final EventLoop loop;
     private final Executor threads;
-    private final Runnable sentAway;
+    private final Runnable onGoAway;
     /** The exchanges that wait for a connection. */
     private final ArrayDeque<HttpExchange> waiting = new ArrayDeque<>();
-    private final Queue<Http1Carrier> idle = new ArrayDeque<>();
+    private final Queue<Http1ClientHandler> idle = new ArrayDeque<>();
     private final Set<Channel> channels = new HashSet<>();
-    private @Nullable Http2Carrier streams;
+    private @Nullable Http2ClientHandler streams;
     private @Nullable InetSocketAddress address;
     private boolean http1;
     private int connecting;
     private boolean closed;
     /** The error if the server could not be reached, otherwise null. */
     private @Nullable ConnectException unreachable;
-    private boolean toldToLeave;
+    private boolean goAwayReceived;
     private volatile int capacity = Integer.MAX_VALUE;
 
     /**
@@ -62,16 +62,16 @@ final class NetworkConnection implements ServerConnection {
      * @param tls the TLS context, or null for plain HTTP
      * @param proxy the proxy, or null to connect directly
      * @param threads runs receivers, which may block
-     * @param sentAway called once when the server asks the client to reconnect
+     * @param onGoAway called once when the server asks the client to reconnect
      */
     NetworkConnection(URI server, @Nullable SslContext tls, @Nullable URI proxy, EventLoop loop, Executor threads,
-            Runnable sentAway) {
+            Runnable onGoAway) {
         this.server = server;
         this.tls = tls;
         this.proxy = proxy;
         this.loop = loop;
         this.threads = threads;
-        this.sentAway = sentAway;
+        this.onGoAway = onGoAway;
         this.http1 = tls == null;
         // Name resolution blocks, so it must not run on the event loop.
         threads.execute(() -> {
@@ -203,7 +203,7 @@ final class NetworkConnection implements ServerConnection {
             @Override
             protected void configurePipeline(ChannelHandlerContext context, String protocol) {
                 if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
-                    channel.pipeline().addLast(new IdleStateHandler(SILENCE_SECONDS, 0, 0), Http2Carrier.create(
+                    channel.pipeline().addLast(new IdleStateHandler(SILENCE_SECONDS, 0, 0), Http2ClientHandler.create(
                             AsciiString.of(server.getAuthority()), NetworkConnection.this));
                     channel.flush();
                 } else {
@@ -220,7 +220,7 @@ final class NetworkConnection implements ServerConnection {
     }
 
     private void http1(Channel channel) {
-        channel.pipeline().addLast(new HttpClientCodec(), new Http1Carrier(server.getAuthority(), this));
+        channel.pipeline().addLast(new HttpClientCodec(), new Http1ClientHandler(server.getAuthority(), this));
     }
 
     /** Marks the server as unreachable. Later requests fail with the same error. */
@@ -249,7 +249,7 @@ final class NetworkConnection implements ServerConnection {
     // ---- callbacks from the protocol handlers
 
     /** Called once the server has announced its maximum number of concurrent streams. */
-    void established(Http2Carrier carrier, int maxStreams) {
+    void established(Http2ClientHandler carrier, int maxStreams) {
         if (capacity != 0) {
             capacity = Math.max(1, maxStreams);
         }
@@ -263,10 +263,10 @@ final class NetworkConnection implements ServerConnection {
      * Called when the server asks the client to reconnect. It may do so with every response; only the first call
      * counts.
      */
-    void sentAway() {
-        if (!toldToLeave) {
-            toldToLeave = true;
-            sentAway.run();
+    void onGoAway() {
+        if (!goAwayReceived) {
+            goAwayReceived = true;
+            onGoAway.run();
         }
     }
 
@@ -279,18 +279,18 @@ final class NetworkConnection implements ServerConnection {
     }
 
     /** Called when an HTTP/1.1 connection is established. */
-    void connected(Http1Carrier carrier) {
+    void connected(Http1ClientHandler carrier) {
         connecting--;
         idle(carrier);
     }
 
     /** Called when an HTTP/1.1 connection becomes idle. */
-    void idle(Http1Carrier carrier) {
+    void idle(Http1ClientHandler carrier) {
         idle.add(carrier);
         sendWaiting();
     }
 
-    void gone(Http1Carrier carrier) {
+    void gone(Http1ClientHandler carrier) {
         idle.remove(carrier);
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -77,11 +78,11 @@ public final class InformerFactory implements AutoCloseable {
         registry.gauge("informer_objects", tags, informer, Informer::size);
         registry.more().counter("informer_events", tags, informer, Informer::events);
         registry.more().counter("informer_faults", tags, informer, Informer::faults);
-        registry.more().counter("informer_lists", tags, reflector.lists, java.util.concurrent.atomic.LongAdder::sum);
+        registry.more().counter("informer_lists", tags, reflector.lists, LongAdder::sum);
         registry.more().counter("informer_watches", tags, reflector.watches,
-                java.util.concurrent.atomic.LongAdder::sum);
+                LongAdder::sum);
         registry.more().counter("informer_failures", tags, reflector.failures,
-                java.util.concurrent.atomic.LongAdder::sum);
+                LongAdder::sum);
         return informer;
     }
 

@@ -1,5 +1,7 @@
 package io.myriad.control.informer;
 
+import java.util.function.Consumer;
+
 /**
  * Receives an informer's changes, one call at a time and in the order of the server's events. It is called on the
  * thread that reads the watch, so it must return quickly, typically after enqueueing a key.
@@ -19,7 +21,7 @@ public interface InformerHandler<T> {
     default void deleted(ObjectKey key, T last) {}
 
     /** Returns a handler that passes the key of every added, updated or deleted object to a callback. */
-    static <T> InformerHandler<T> ofKey(java.util.function.Consumer<ObjectKey> onChange) {
+    static <T> InformerHandler<T> ofKey(Consumer<ObjectKey> onChange) {
         return new InformerHandler<>() {
             @Override
             public void added(ObjectKey key, T now, boolean initial) {

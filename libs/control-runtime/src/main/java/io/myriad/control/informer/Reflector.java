@@ -187,8 +187,8 @@ final class Reflector implements AutoCloseable {
                     sinks.forEach(Sink::listBegan);
                 }
                 answer.items().forEach(item -> tell(Sink::listed, item));
-            } catch (RuntimeException | Error malformed) {
-                listFailed(malformed, continueToken);
+            } catch (RuntimeException | Error e) {
+                listFailed(e, continueToken);
                 return;
             }
             if (answer.continueToken().isEmpty()) {

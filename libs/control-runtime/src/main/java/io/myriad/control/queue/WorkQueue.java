@@ -78,7 +78,7 @@ public final class WorkQueue<K> {
     private final Map<K, Integer> failures = new HashMap<>();
     private long sequence;
     /** The one waiting thread that times the next delayed key; the others wait for a signal. */
-    private @Nullable Thread timekeeper;
+    private @Nullable Thread timerThread;
     private int lowCount;
     private int turn;
     private boolean closed;
@@ -183,7 +183,7 @@ public final class WorkQueue<K> {
                 awaitWork();
             }
         } finally {
-            if (timekeeper == null && !delayed.isEmpty()) {
+            if (timerThread == null && !delayed.isEmpty()) {
                 work.signal();
             }
             lock.unlock();
@@ -324,17 +324,17 @@ public final class WorkQueue<K> {
 
     private void awaitWork() throws InterruptedException {
         Delayed<K> next = delayed.peek();
-        if (next == null || timekeeper != null) {
+        if (next == null || timerThread != null) {
             work.await();
             return;
         }
         Thread self = Thread.currentThread();
-        timekeeper = self;
+        timerThread = self;
         try {
             work.awaitNanos(next.dueNanos - nanoTime.getAsLong());
         } finally {
-            if (timekeeper == self) {
-                timekeeper = null;
+            if (timerThread == self) {
+                timerThread = null;
             }
         }
     }
@@ -368,7 +368,7 @@ public final class WorkQueue<K> {
         delayedByKey.put(key, entry);
         delayed.add(entry);
         if (delayed.peek() == entry) {
-            timekeeper = null; // the signalled thread takes over timing this key
+            timerThread = null; // the signalled thread takes over timing this key
             work.signal();
         }
     }

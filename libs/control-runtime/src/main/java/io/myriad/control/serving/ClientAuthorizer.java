@@ -80,13 +80,13 @@ public final class ClientAuthorizer {
 
     private record User(String name, List<String> groups) {}
 
-    private record Question(Object client, Access access) {}
+    private record CacheKey(Object client, Access access) {}
 
-    private record Known(Decision decision, long untilNanos) {}
+    private record CachedDecision(Decision decision, long untilNanos) {}
 
     private final Reviews reviews;
     private final LongSupplier nanoTime;
-    private final Cache<Question, Known> known = Caches.withMaximumSize(KNOWN_MAX);
+    private final Cache<CacheKey, CachedDecision> known = Caches.withMaximumSize(KNOWN_MAX);
 
     /** @param client a client that may create TokenReviews and SubjectAccessReviews */
     public ClientAuthorizer(ApiClient client) {
@@ -112,8 +112,8 @@ public final class ClientAuthorizer {
         if (certificate == null && token == null) {
             return Decision.UNKNOWN_CLIENT;
         }
-        Question client = new Question(certificate != null ? certificate : String.valueOf(token), access);
-        Known before = known.getIfPresent(client);
+        CacheKey client = new CacheKey(certificate != null ? certificate : String.valueOf(token), access);
+        CachedDecision before = known.getIfPresent(client);
         if (before != null && nanoTime.getAsLong() - before.untilNanos < 0) {
             return before.decision;
         }
@@ -125,7 +125,7 @@ public final class ClientAuthorizer {
             log.warn("Failed to authorize a client: {}", e.getMessage());
             return before == null ? Decision.NOT_ANSWERED : before.decision;
         }
-        known.put(client, new Known(decision, nanoTime.getAsLong() + KEPT_NANOS));
+        known.put(client, new CachedDecision(decision, nanoTime.getAsLong() + KEPT_NANOS));
         return decision;
     }
 
@@ -134,7 +134,7 @@ public final class ClientAuthorizer {
         CertificateSubject subject;
         try {
             subject = CertificateSubject.of(certificate);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
         List<String> groups = new ArrayList<>(subject.organizations());

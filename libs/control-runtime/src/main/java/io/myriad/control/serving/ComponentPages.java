@@ -163,8 +163,8 @@ public final class ComponentPages {
         try {
             DebugPages.Page page = pages.find(request.path, request.accept);
             return new Page(200, page.type(), page.text(), page.warning());
-        } catch (StatusException notAcceptable) {
-            return Page.text(notAcceptable.status().code(), notAcceptable.status().message() + "\n");
+        } catch (StatusException e) {
+            return Page.text(e.status().code(), e.status().message() + "\n");
         }
     }
 

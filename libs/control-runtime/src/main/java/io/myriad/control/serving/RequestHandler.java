@@ -47,7 +47,7 @@ public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRe
             handler.accept(exchange);
         } catch (ServerExchange.MalformedQueryException e) {
             exchange.answer(400, BAD_REQUEST);
-        } catch (CancellationException clientLeft) {
+        } catch (CancellationException e) {
             log.debug("The client of {} {} has left", exchange.method(), exchange.path());
             exchange.channel().close();
         } catch (RuntimeException | Error e) {

@@ -64,7 +64,7 @@ public final class ServerExchange {
         try {
             return tls != null && tls.engine().getSession()
                     .getPeerCertificates()[0] instanceof X509Certificate certificate ? certificate : null;
-        } catch (SSLPeerUnverifiedException none) {
+        } catch (SSLPeerUnverifiedException e) {
             return null;
         }
     }
@@ -73,7 +73,7 @@ public final class ServerExchange {
     boolean hasValidPath() {
         try {
             return query.path().startsWith("/");
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
@@ -96,8 +96,8 @@ public final class ServerExchange {
     public Map<String, List<String>> query() {
         try {
             return query.parameters();
-        } catch (IllegalArgumentException malformed) {
-            throw new MalformedQueryException(malformed);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedQueryException(e);
         }
     }
 

@@ -16,7 +16,7 @@ class ConcurrencyLimitTest {
     private final AtomicLong now = new AtomicLong();
     private final ConcurrencyLimit limit = new ConcurrencyLimit(MAX, Runnable::run, now::get);
     private final List<String> sent = new ArrayList<>();
-    private final List<CompletableFuture<Answer>> underWay = new ArrayList<>();
+    private final List<CompletableFuture<RawResponse>> underWay = new ArrayList<>();
 
     /** A request whose answer comes from {@link #answer}. */
     private class Sent implements ConcurrencyLimit.Request {
@@ -27,15 +27,15 @@ class ConcurrencyLimitTest {
         }
 
         @Override
-        public CompletableFuture<Answer> send() {
-            CompletableFuture<Answer> answer = new CompletableFuture<>();
+        public CompletableFuture<RawResponse> send() {
+            CompletableFuture<RawResponse> answer = new CompletableFuture<>();
             sent.add(name);
             underWay.add(answer);
             return answer;
         }
 
         @Override
-        public void answered(@Nullable Answer answer, @Nullable Throwable error) {}
+        public void answered(@Nullable RawResponse answer, @Nullable Throwable error) {}
     }
 
     private void submit(boolean again, String name) {
@@ -51,9 +51,9 @@ class ConcurrencyLimitTest {
     /** All that are under way now get this answer, a little later. */
     private void answer(int status) {
         now.incrementAndGet();
-        List<CompletableFuture<Answer>> all = List.copyOf(underWay);
+        List<CompletableFuture<RawResponse>> all = List.copyOf(underWay);
         underWay.clear();
-        all.forEach(one -> one.complete(new Answer(status, "", -1, new byte[0])));
+        all.forEach(one -> one.complete(new RawResponse(status, "", -1, new byte[0])));
     }
 
     @Test
@@ -115,7 +115,7 @@ class ConcurrencyLimitTest {
         for (int i = 0; i < 20; i++) {
             limit.submit(new Sent("given up") {
                 @Override
-                public @Nullable CompletableFuture<Answer> send() {
+                public @Nullable CompletableFuture<RawResponse> send() {
                     return null;
                 }
             }, false);
@@ -131,12 +131,12 @@ class ConcurrencyLimitTest {
         submit(MAX - 1);
         limit.submit(new Sent("quick") {
             @Override
-            public CompletableFuture<Answer> send() {
-                return CompletableFuture.completedFuture(new Answer(200, "", -1, new byte[0]));
+            public CompletableFuture<RawResponse> send() {
+                return CompletableFuture.completedFuture(new RawResponse(200, "", -1, new byte[0]));
             }
 
             @Override
-            public void answered(@Nullable Answer answer, @Nullable Throwable error) {
+            public void answered(@Nullable RawResponse answer, @Nullable Throwable error) {
                 submit(false, "next");
             }
         }, false);

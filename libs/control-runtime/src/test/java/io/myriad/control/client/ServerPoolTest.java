@@ -24,10 +24,10 @@ class ServerPoolTest {
         ServerPool.Server first = pool.current();
         clock.advanceMillis(TimeUnit.HOURS.toMillis(1));
         assertThat(pool.current()).isEqualTo(first);
-        pool.sentAway(first.uri());
+        pool.onGoAway(first.uri());
         ServerPool.Server second = pool.current();
         assertThat(second).isNotEqualTo(first);
-        pool.sentAway(first.uri());
+        pool.onGoAway(first.uri());
         assertThat(pool.current()).as("an old connection says nothing new").isEqualTo(second);
     }
 
@@ -45,7 +45,7 @@ class ServerPoolTest {
         int moves = 0;
         for (int i = 0; i < times; i++) {
             ServerPool.Server before = pool.current();
-            pool.sentAway(before.uri());
+            pool.onGoAway(before.uri());
             moves += pool.current().equals(before) ? 0 : 1;
         }
         return moves;
@@ -92,7 +92,7 @@ class ServerPoolTest {
     void theOnlyServerIsKept() {
         ServerPool one = new ServerPool(THREE.subList(0, 1), clock, new Random(1));
         one.failed(one.current());
-        one.sentAway(one.current().uri());
+        one.onGoAway(one.current().uri());
         for (int i = 0; i < 5; i++) {
             one.refused(one.current());
         }

@@ -15,11 +15,12 @@ import io.myriad.scheduler.model.Node;
  * @param selector the {@code nodeSelector} in API format, to be copied to allocations; or null
  * @param selected the parsed node selector
  */
-record NodeChoice(String name, boolean all, @Nullable JsonNode selector, NodeRequirement selected) {
+record DeviceNodeSelection(String name, boolean all, @Nullable JsonNode selector, NodeRequirement selected) {
     /** Reads {@code nodeName}, {@code allNodes} and {@code nodeSelector} of a slice or a device. */
-    static NodeChoice of(JsonNode object) {
+    static DeviceNodeSelection of(JsonNode object) {
         JsonNode selector = object.get("nodeSelector");
-        return new NodeChoice(object.path("nodeName").asString(""), object.path("allNodes").asBoolean(false), selector,
+        return new DeviceNodeSelection(object.path("nodeName").asString(""), object.path("allNodes").asBoolean(false),
+                selector,
                 selector == null ? NodeRequirement.NONE : NodeRequirement.of(LabelSelector.everything(), selector));
     }
 

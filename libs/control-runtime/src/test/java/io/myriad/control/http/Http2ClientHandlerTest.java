@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class Http2CarrierTest {
+class Http2ClientHandlerTest {
     /** Length, type, flags, stream and content of frames. */
     private static final String SETTINGS = "000000" + "04" + "00" + "00000000";
     private static final String PING = "000008" + "06" + "00" + "00000000" + "0000000000000001";
@@ -30,7 +30,7 @@ class Http2CarrierTest {
         // Never looks up its server, so that it does not connect.
         NetworkConnection owner = new NetworkConnection(URI.create("https://server.invalid"), null, null,
                 channel.eventLoop(), task -> {}, () -> {});
-        channel.pipeline().addLast(Http2Carrier.create(AsciiString.of("server.invalid"), owner));
+        channel.pipeline().addLast(Http2ClientHandler.create(AsciiString.of("server.invalid"), owner));
         receive(SETTINGS);
         sent();
     }

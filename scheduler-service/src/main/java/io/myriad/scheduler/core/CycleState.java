@@ -1,6 +1,6 @@
 package io.myriad.scheduler.core;
 
-import io.myriad.scheduler.device.DeviceNeeds;
+import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Pod;
 
 /**
@@ -10,4 +10,4 @@ import io.myriad.scheduler.model.Pod;
  * @param volumes the pod's volume requirements, which are specific to this pod
  * @param devices the requirements of its ResourceClaims, also specific to this pod
  */
-record Cycle(Pod pod, PodClass pods, VolumeNeeds volumes, DeviceNeeds devices) {}
+record CycleState(Pod pod, PodClass pods, VolumeNeeds volumes, DeviceRequirements devices) {}

@@ -15,9 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.scheduler.model.Node;
 
 /** The node requirements of a pod's ResourceClaims during one scheduling cycle. */
-public final class DeviceNeeds {
+public final class DeviceRequirements {
     /** The requirements of a pod without claims. */
-    public static final DeviceNeeds NONE = new DeviceNeeds("", List.of(), Set.of(), null, node -> Plan.NOTHING, 0);
+    public static final DeviceRequirements NONE = new DeviceRequirements("", List.of(), Set.of(), null,
+            node -> Plan.NOTHING, 0);
     /** Maximum number of subrequests in a request. */
     private static final int ALTERNATIVES_MAX = 8;
 
@@ -66,7 +67,7 @@ public final class DeviceNeeds {
      * @param plans returns the allocation work for a node
      * @param timeoutNanos the time limit for allocating on one node
      */
-    DeviceNeeds(String refusal, List<DeviceClaim> claims, Set<DeviceClaim> failed,
+    DeviceRequirements(String refusal, List<DeviceClaim> claims, Set<DeviceClaim> failed,
             @Nullable DeviceClaim leftOver, Function<Node, Plan> plans, long timeoutNanos) {
         this.refusal = refusal;
         this.claims = claims;
@@ -76,8 +77,8 @@ public final class DeviceNeeds {
         this.timeoutNanos = timeoutNanos;
     }
 
-    static DeviceNeeds refused(String why) {
-        return new DeviceNeeds(why, List.of(), Set.of(), null, node -> Plan.NOTHING, 0);
+    static DeviceRequirements refused(String why) {
+        return new DeviceRequirements(why, List.of(), Set.of(), null, node -> Plan.NOTHING, 0);
     }
 
     /** Returns why the pod is unschedulable on every node, or empty. */
@@ -113,11 +114,11 @@ public final class DeviceNeeds {
         if (allocator != null) {
             try {
                 allocations = allocator.allocate(node, timeoutNanos);
-            } catch (AllocationException failure) {
-                if (failure.isOnNode()) {
+            } catch (AllocationException e) {
+                if (e.isOnNode()) {
                     return new Answer(Obstacle.INVALID_POOL);
                 }
-                throw new AllocationException("running \"DynamicResources\" filter plugin: " + failure.getMessage());
+                throw new AllocationException("running \"DynamicResources\" filter plugin: " + e.getMessage());
             }
             if (allocations == null) {
                 return new Answer(Obstacle.LACK);

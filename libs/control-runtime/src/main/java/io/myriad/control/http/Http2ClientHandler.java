@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * An HTTP/2 connection, which runs each exchange as a stream. Exchanges beyond the server's stream limit are queued.
  * Output is flushed once per event loop iteration. Confined to the event loop.
  */
-final class Http2Carrier extends Http2ConnectionHandler {
+final class Http2ClientHandler extends Http2ConnectionHandler {
     /** The flow control window of a stream, large enough for big lists to arrive without stalls. */
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int HEADER_BYTES_MAX = 1 << 20;
@@ -61,7 +61,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
     private String problem = "connection closed";
 
     @SuppressWarnings("NullAway") // the context is set before anything is sent
-    private Http2Carrier(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
+    private Http2ClientHandler(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
             AsciiString authority, NetworkConnection owner) {
         super(decoder, encoder, settings);
         this.authority = authority;
@@ -75,19 +75,19 @@ final class Http2Carrier extends Http2ConnectionHandler {
 
             @Override
             public void onGoAwayReceived(int lastStreamId, long errorCode, ByteBuf debugData) {
-                owner.sentAway(); // first, so that the requests that fail next are retried at another server
+                owner.onGoAway(); // first, so that the requests that fail next are retried at another server
                 leave();
             }
         });
         decoder.frameListener(new Frames());
     }
 
-    static Http2Carrier create(AsciiString authority, NetworkConnection owner) {
+    static Http2ClientHandler create(AsciiString authority, NetworkConnection owner) {
         return new Builder(authority, owner).build();
     }
 
     /** Configures Netty's HTTP/2 codec. */
-    private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<Http2Carrier, Builder> {
+    private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<Http2ClientHandler, Builder> {
         private final AsciiString authority;
         private final NetworkConnection owner;
 
@@ -97,7 +97,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
         }
 
         @Override
-        protected Http2Carrier build() {
+        protected Http2ClientHandler build() {
             Http2Connection connection = new DefaultHttp2Connection(false);
             connection.remote().flowController(
                     new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
@@ -114,9 +114,9 @@ final class Http2Carrier extends Http2ConnectionHandler {
         }
 
         @Override
-        protected Http2Carrier build(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder,
+        protected Http2ClientHandler build(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder,
                 Http2Settings settings) {
-            return new Http2Carrier(decoder, encoder, settings, authority, owner);
+            return new Http2ClientHandler(decoder, encoder, settings, authority, owner);
         }
     }
 
@@ -149,7 +149,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
             leave();
             return;
         }
-        exchange.begin(new Stream(id));
+        exchange.begin(new ExchangeStream(id));
         HttpRequest request = exchange.request;
         boolean hasBody = request.body().length > 0;
         encoder().writeHeaders(context, id, headers(request), 0, !hasBody, context.newPromise());
@@ -193,10 +193,10 @@ final class Http2Carrier extends Http2ConnectionHandler {
     // ---- streams
 
     /** The HTTP/2 stream of one exchange. */
-    private final class Stream implements HttpExchange.Carrier {
+    private final class ExchangeStream implements HttpExchange.Stream {
         private final int id;
 
-        Stream(int id) {
+        ExchangeStream(int id) {
             this.id = id;
         }
 
@@ -318,7 +318,7 @@ final class Http2Carrier extends Http2ConnectionHandler {
         @Override
         public void onSettingsRead(ChannelHandlerContext read, Http2Settings settings) {
             Long streams = settings.maxConcurrentStreams();
-            owner.established(Http2Carrier.this,
+            owner.established(Http2ClientHandler.this,
                     streams == null ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, streams));
             openWaiting();
         }

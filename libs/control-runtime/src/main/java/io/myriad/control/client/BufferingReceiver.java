@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.control.http.HttpReceiver;
 
 /** Buffers a complete HTTP response. */
-class AnswerReceiver implements HttpReceiver {
+class BufferingReceiver implements HttpReceiver {
     /** Maximum body size, twice that of a list of 200,000 pods. */
     private static final int BODY_BYTES_MAX = 1 << 30;
 
-    final CompletableFuture<Answer> answer = new CompletableFuture<>();
+    final CompletableFuture<RawResponse> answer = new CompletableFuture<>();
     private final List<byte[]> pieces = new ArrayList<>(1);
     private int bytes;
     private int status;
@@ -51,7 +51,7 @@ class AnswerReceiver implements HttpReceiver {
 
     @Override
     public void end() {
-        answer.complete(new Answer(status, contentType, retryAfterSeconds, body()));
+        answer.complete(new RawResponse(status, contentType, retryAfterSeconds, body()));
     }
 
     private byte[] body() {

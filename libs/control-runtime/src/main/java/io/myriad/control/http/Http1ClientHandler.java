@@ -19,7 +19,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 connection, which handles one exchange at a time. Confined to the event loop. */
-final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> implements HttpExchange.Carrier {
+final class Http1ClientHandler extends SimpleChannelInboundHandler<HttpObject> implements HttpExchange.Stream {
     private final String authority;
     private final NetworkConnection owner;
     private @Nullable ChannelHandlerContext context;
@@ -27,7 +27,7 @@ final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> impleme
     private boolean reusable;
     private String problem = "connection closed";
 
-    Http1Carrier(String authority, NetworkConnection owner) {
+    Http1ClientHandler(String authority, NetworkConnection owner) {
         this.authority = authority;
         this.owner = owner;
     }
@@ -90,7 +90,7 @@ final class Http1Carrier extends SimpleChannelInboundHandler<HttpObject> impleme
         if (message instanceof HttpResponse response) {
             reusable = HttpUtil.isKeepAlive(response);
             if (!reusable) {
-                owner.sentAway();
+                owner.onGoAway();
             }
             receiving.head(response.status().code(), response.headers()::get);
         }

@@ -8,7 +8,7 @@ package io.myriad.control.client;
  * @param retryAfterSeconds the value of the Retry-After header, or -1
  */
 @SuppressWarnings("ArrayRecordComponent") // the body is only passed on, never compared
-record Answer(int status, String contentType, long retryAfterSeconds, byte[] body) {
+record RawResponse(int status, String contentType, long retryAfterSeconds, byte[] body) {
     /** Whether the server rejected the request because of load. */
     boolean overloaded() {
         return status == 429 || status >= 500 && retryAfterSeconds >= 0;

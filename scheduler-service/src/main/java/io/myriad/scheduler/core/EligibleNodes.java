@@ -14,7 +14,7 @@ import io.myriad.scheduler.model.Node;
  * depending on the node inclusion policies, also match its node affinity and tolerations. Constraints with equal rules
  * share an instance.
  */
-final class NodeGate {
+final class EligibleNodes {
     /**
      * The rules for eligible nodes.
      *
@@ -28,7 +28,7 @@ final class NodeGate {
     private final BitSet open = new BitSet();
     private int users;
 
-    NodeGate(Rules rules) {
+    EligibleNodes(Rules rules) {
         this.rules = rules;
     }
 
