@@ -20,7 +20,10 @@ import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** {@code export assets DIR}: programs with upstream's names and flags, for tools that start a control plane themselves. */
+/**
+ * {@code export assets DIR}: writes executables with upstream's names and flags, for tools such as envtest that start
+ * their own control plane.
+ */
 final class ExportAssetsCommand implements Action {
     /** The working directory is that of a user's test, whose {@code application.yaml} is not meant for these programs. */
     private static final String NO_LOCAL_CONFIGURATION = "-Dspring.config.location=optional:classpath:/";
@@ -41,7 +44,7 @@ final class ExportAssetsCommand implements Action {
                 .println("To use them: export KUBEBUILDER_ASSETS=" + Supervisor.shellWord(directory.toString()));
     }
 
-    /** Some tools refuse a directory without it. One that is there stays. */
+    /** Links kubectl into the directory, since some tools require it there. An existing file is preserved. */
     private static void linkKubectl(Path link, Session session) throws IOException {
         if (Files.exists(link)) {
             return;
@@ -52,15 +55,18 @@ final class ExportAssetsCommand implements Action {
                     .println("kubectl was not found on the PATH. If your tests need it, install it and export again.");
             return;
         }
-        Files.deleteIfExists(link); // a link whose target is gone
+        Files.deleteIfExists(link); // may be a dangling link
         Files.createSymbolicLink(link, kubectl.get().toAbsolutePath());
     }
 
-    /** The flags of the JVM are in the program's hands: those of a small process fit a test, not a store of a million keys. The heap may take a quarter of the machine, as Java has it. */
+    /**
+     * Returns a launcher script. Its JVM flags can be overridden, since those for a small process suit a test but not a
+     * store with a million keys. The heap limit is the JVM's default, a quarter of the machine's memory.
+     */
     static String launcher(String program, ServiceKind kind, JavaCommand java) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(kind.mainClass()));
         if (kind == ServiceKind.APISERVER) {
-            // Tests run several at a time, and nobody looks at its actuator.
+            // Tests run concurrently and do not use the Actuator.
             arguments.add("--management-port=0");
         }
         String tests;

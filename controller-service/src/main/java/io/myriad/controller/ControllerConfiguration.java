@@ -27,7 +27,7 @@ import io.myriad.starter.actuator.Readiness;
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceConfiguration.class, LeadershipConfiguration.class, ControllerOptionsConfiguration.class})
 public final class ControllerConfiguration {
-    /** The part before the slash is the field manager that GitOps tools expect controllers to have. */
+    /** The part before the slash is the field manager, which GitOps tools expect to be upstream's. */
     private static final String USER_AGENT = "kube-controller-manager/myriad";
 
     /** The API client, informers, election and secure port. {@link ControllerService} closes them. */

@@ -14,10 +14,10 @@ import io.myriad.controller.properties.ConcurrencyProperties;
 /**
  * Describes a controller, like kube-controller-manager's ControllerDescriptor.
  *
- * @param name its canonical name upstream, used in flags, logs and metrics
- * @param alias its former name, which {@code --controllers} accepts too
+ * @param name its canonical upstream name, used in flags, logs and metrics
+ * @param alias its former name, which {@code --controllers} also accepts
  * @param role the ClusterRole with its permissions
- * @param constructor creates it
+ * @param constructor creates the controller
  * @param byDefault whether {@code *} enables it
  */
 record ControllerDescriptor(String name, String alias, String role, Constructor constructor, boolean byDefault) {
@@ -25,7 +25,7 @@ record ControllerDescriptor(String name, String alias, String role, Constructor 
         this(name, alias, role, constructor, true);
     }
 
-    /** The same, but not enabled by {@code *}. */
+    /** Returns a copy that is disabled by default: {@code *} does not enable it. */
     ControllerDescriptor onlyByName() {
         return new ControllerDescriptor(name, alias, role, constructor, false);
     }
@@ -33,20 +33,20 @@ record ControllerDescriptor(String name, String alias, String role, Constructor 
     /** Creates a controller. */
     interface Constructor {
         /**
-         * Returns null if the options leave nothing to do for the controller.
+         * Creates the controller. Returns null if the options disable it.
          *
-         * @throws IOException when a file cannot be used; the message names it
+         * @throws IOException if a file cannot be used; the message names it
          */
         @Nullable
         Controller create(Inputs inputs) throws IOException;
     }
 
     /**
-     * What constructors choose from.
+     * The dependencies that are available to controller constructors.
      *
      * @param context the context, with the controller's name
-     * @param authorities the certificate authorities for pods, as PEM
-     * @param accountKey signs the tokens of service accounts; null if none are signed
+     * @param authorities the root CA certificates for pods, in PEM format
+     * @param accountKey the key that signs service account tokens, or null if none are signed
      */
     record Inputs(ControllerOptions options, ControllerContext context, Discovery discovery, String authorities,
             @Nullable PrivateKey accountKey) {

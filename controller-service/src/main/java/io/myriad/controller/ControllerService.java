@@ -11,7 +11,7 @@ import io.myriad.starter.Service;
 
 /** The controller manager of one replica: all enabled controllers, run while this replica is the leader. */
 final class ControllerService implements Service, ReplicatedComponent.Workers {
-    /** How long a reconciliation may continue after it was told to stop; shorter than a lease. */
+    /** The grace period for in-progress reconciliations on stop; shorter than the lease duration. */
     private static final long STOP_GRACE_MILLIS = 3_000;
 
     private final ReplicatedComponent component;

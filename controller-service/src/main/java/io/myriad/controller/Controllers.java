@@ -215,7 +215,7 @@ final class Controllers {
     /**
      * Creates the enabled controllers.
      *
-     * @param trusted the authorities that the controllers themselves trust, as PEM; the default for pods
+     * @param trusted the CA certificates that the controllers trust, in PEM format; the default root CA for pods
      */
     static List<Controller> create(ControllerOptions options, String trusted, ControllerContext context)
             throws IOException {

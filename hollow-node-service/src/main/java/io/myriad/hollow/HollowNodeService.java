@@ -27,7 +27,7 @@ import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StagePlayer;
 import io.myriad.starter.Service;
 
-/** Runs all hollow nodes with a single loop. */
+/** Runs all simulated nodes on a single loop. */
 public final class HollowNodeService implements Service {
     private static final Logger log = LoggerFactory.getLogger(HollowNodeService.class);
 
@@ -81,9 +81,9 @@ public final class HollowNodeService implements Service {
     }
 
     /**
-     * Starts the nodes. Returns at once.
+     * Starts the nodes and returns immediately.
      *
-     * @throws IOException when the kubelets' port cannot be served
+     * @throws IOException if the kubelet API's port cannot be served
      */
     @Override
     public void start() throws IOException {
@@ -110,17 +110,17 @@ public final class HollowNodeService implements Service {
     @Override
     public boolean isLive() { return loop.isLive(); }
 
-    /** How many nodes are registered and alive. */
+    /** Returns the number of nodes that are registered and hold a lease. */
     public int readyNodes() {
         return loop.readyNodes();
     }
 
-    /** How many nodes there are to be. */
+    /** Returns the configured number of nodes. */
     public int nodes() {
         return loop.nodes();
     }
 
-    /** Ends the process' part; nodes and pods stay as they are in the API. */
+    /** Stops the simulation. The Node and Pod objects are left unchanged. */
     @Override
     public void close() {
         if (server != null) {

@@ -19,7 +19,7 @@ import io.myriad.starter.actuator.Readiness;
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceConfiguration.class, LeadershipConfiguration.class, SchedulerOptionsConfiguration.class})
 public final class SchedulerConfiguration {
-    /** The part before the slash is the field manager, as upstream's. */
+    /** The part before the slash is the field manager, which matches upstream's. */
     private static final String USER_AGENT = "kube-scheduler/myriad";
 
     /** The API client, informers, election and secure port. {@link SchedulerService} closes them. */

@@ -3,13 +3,13 @@ package io.myriad.controller.podautoscaler;
 import java.time.Duration;
 
 /**
- * How autoscalers weigh metrics.
+ * The options of the horizontal pod autoscaler.
  *
- * @param syncPeriodMillis how often each autoscaler looks at its metrics
- * @param downscaleStabilization for how long the highest recommendation holds, unless the autoscaler says otherwise
- * @param tolerance how far usage may be from its target without consequence, as a share of the target
- * @param cpuInitialization after a pod's start, processor usage counts only while the pod is ready
- * @param initialReadinessDelay how late after its start a pod may become ready for the first time
+ * @param syncPeriodMillis the interval at which each autoscaler is reconciled
+ * @param downscaleStabilization the default stabilization window for scaling down
+ * @param tolerance the deviation from the target, as a fraction of it, within which no scaling occurs
+ * @param cpuInitialization the period after a pod's start in which its CPU samples count only while it is ready
+ * @param initialReadinessDelay the period after a pod's start in which readiness changes count as initial readiness
  */
 public record AutoscalerOptions(long syncPeriodMillis, Duration downscaleStabilization, double tolerance,
         Duration cpuInitialization, Duration initialReadinessDelay) {}

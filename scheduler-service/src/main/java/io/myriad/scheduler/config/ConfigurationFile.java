@@ -30,7 +30,7 @@ import io.myriad.scheduler.properties.LeaderElectionProperties;
 public final class ConfigurationFile {
     private static final String VERSION = "kubescheduler.config.k8s.io/v1";
     private static final String KIND = "KubeSchedulerConfiguration";
-    /** Fields for which there is nothing to set here. */
+    /** Fields that are accepted but have no effect in this scheduler. */
     private static final List<String> WITHOUT_EFFECT = List.of("/parallelism", "/enableProfiling",
             "/enableContentionProfiling", "/delayCacheUntilActive", "/clientConnection/qps", "/clientConnection/burst",
             "/clientConnection/contentType", "/clientConnection/acceptContentTypes");
@@ -45,10 +45,10 @@ public final class ConfigurationFile {
     }
 
     /**
-     * Reads a file.
+     * Reads a configuration file.
      *
-     * @param flag that names it
-     * @throws InvalidFlagException when it cannot be read or is invalid; the message names the file and says why
+     * @param flag the flag that names the file, for error messages
+     * @throws InvalidFlagException if it is unreadable or invalid; the message names the file and the cause
      */
     public static ConfigurationFile read(String flag, Path file) {
         String source = flag + ": " + file;
@@ -61,7 +61,7 @@ public final class ConfigurationFile {
         }
     }
 
-    /** @throws IllegalArgumentException when there are unknown or duplicate fields, or values of a wrong type */
+    /** @throws IllegalArgumentException for unknown or duplicate fields, or values of the wrong type */
     static ConfigurationFile of(byte[] yaml) {
         try {
             JsonReader.Parsed parsed = YamlReader.read(yaml, null);
@@ -108,9 +108,9 @@ public final class ConfigurationFile {
     }
 
     /**
-     * What the scheduler does with it.
+     * Returns the validated scheduling configuration.
      *
-     * @throws InvalidFlagException when something is invalid, or not supported; the message says what and why
+     * @throws InvalidFlagException if a field is invalid or unsupported; the message names it
      */
     public Scheduling scheduling() {
         try {
@@ -157,7 +157,7 @@ public final class ConfigurationFile {
                 .map(field -> field.substring(1).replace('/', '.')).toList();
     }
 
-    /** The kubeconfig that it names, or null. */
+    /** Returns {@code clientConnection.kubeconfig}, or null if it is unset. */
     public @Nullable Path kubeconfig() {
         String file = document.at("/clientConnection/kubeconfig").asString("");
         return file.isEmpty() ? null : Path.of(file);

@@ -24,7 +24,7 @@ import io.myriad.scheduler.model.AffinityReader;
 import io.myriad.scheduler.model.PreferredNodeTerm;
 import io.myriad.scheduler.model.SpreadConstraint;
 
-/** Makes a {@link Profile} of a {@code KubeSchedulerProfile}. */
+/** Converts a {@code KubeSchedulerProfile} to a {@link Profile}. */
 final class ProfileReader {
     private static final int MAX_CUSTOM_SCORE = 10;
     private static final JsonNode NOTHING = JsonNodeFactory.instance.objectNode();
@@ -35,7 +35,7 @@ final class ProfileReader {
     private final Map<String, JsonNode> arguments = new HashMap<>();
     private final Map<String, String> paths = new HashMap<>();
 
-    /** @param path where the profile is, for messages */
+    /** @param path the profile's field path, for error messages */
     ProfileReader(JsonNode given, String path, Findings findings) {
         this.given = given;
         this.path = path;
@@ -58,10 +58,10 @@ final class ProfileReader {
     }
 
     /**
-     * Reads everything.
+     * Reads and validates the profile.
      *
-     * @param nodesToScorePercent what applies to profiles that do not say it themselves
-     * @param ignored resources that extenders look after
+     * @param nodesToScorePercent the global {@code percentageOfNodesToScore}, used if the profile sets none
+     * @param ignored the resources that extenders manage and the scheduler ignores
      */
     Profile read(String schedulerName, int nodesToScorePercent, Set<String> ignored) {
         PluginSets plugins = new PluginSets(schedulerName, given.path("plugins"));
@@ -88,7 +88,7 @@ final class ProfileReader {
                 volumes(), devices());
     }
 
-    /** How many nodes are looked at, which can be said for all profiles and for one. */
+    /** Reads {@code percentageOfNodesToScore}, which can be set globally and per profile. */
     static int percent(JsonNode object, String prefix, int fallback, Findings findings) {
         JsonNode percent = object.path("percentageOfNodesToScore");
         findings.require(percent.asInt(0) >= 0 && percent.asInt(0) <= 100, FieldError

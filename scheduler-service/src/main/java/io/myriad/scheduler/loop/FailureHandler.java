@@ -68,7 +68,7 @@ final class FailureHandler {
         explain(pod, "Unschedulable", refusal.message(preemption), nominated);
     }
 
-    /** Makes room: ends the victims, and keeps the place free for the pod. */
+    /** Executes a preemption: deletes the victims and nominates the pod for the node. */
     private void displace(Pod pod, Preemptor.Outcome outcome, long nowMillis) {
         String node = outcome.node();
         if (node == null) {

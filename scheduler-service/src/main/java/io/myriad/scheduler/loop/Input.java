@@ -24,95 +24,97 @@ import io.myriad.scheduler.model.StorageCapacity;
 import io.myriad.scheduler.model.Workload;
 import io.myriad.scheduler.queue.QueueSnapshot;
 
-/** What the loop is told, in the order it happened. */
+/**
+ * A message to the scheduling loop: an informer event, a leadership change or the result of a write. Messages are
+ * processed in order.
+ */
 public sealed interface Input {
     /**
-     * A pod is seen as {@code now}, or gone.
+     * A pod was added, updated or, if {@code now} is null, deleted.
      *
-     * @param before as it was seen before, null for the first time
+     * @param before its previous state, or null if it was added
      */
     record PodSeen(@Nullable Pod before, @Nullable Pod now) implements Input {}
 
-    /** A node is seen as {@code now}, or gone. */
+    /** A node was added, updated or, if {@code now} is null, deleted. */
     record NodeSeen(@Nullable Node before, @Nullable Node now) implements Input {}
 
-    /** A namespace has these labels; null when it is gone. */
+    /** A namespace's labels changed; null if it was deleted. */
     record NamespaceSeen(String name, @Nullable Map<String, String> labels) implements Input {}
 
-    /** A service has this selector; null when it is gone or has none. */
+    /** A Service's selector changed; null if the Service was deleted or has none. */
     record ServiceSeen(String namespace, String name, @Nullable Map<String, String> selector) implements Input {}
 
-    /** A controller has this selector; null when it is gone. */
+    /** A workload controller's selector changed; null if it was deleted. */
     record WorkloadSeen(String namespace, Workload workload, @Nullable LabelSelector selector) implements Input {}
 
-    /** A disruption budget is as {@code now}, or gone. */
+    /** A PodDisruptionBudget was added, updated or, if {@code now} is null, deleted. */
     record BudgetSeen(String namespace, String name, @Nullable DisruptionBudget now) implements Input {}
 
-    /** A claim is as {@code now}, or gone. */
+    /** A PersistentVolumeClaim was added, updated or, if {@code now} is null, deleted. */
     record ClaimSeen(String namespace, String name, @Nullable PersistentVolumeClaim before,
             @Nullable PersistentVolumeClaim now) implements Input {}
 
-    /** A volume is as {@code now}, or gone. */
+    /** A PersistentVolume was added, updated or, if {@code now} is null, deleted. */
     record VolumeSeen(String name, @Nullable PersistentVolume before,
             @Nullable PersistentVolume now) implements Input {}
 
-    /** A StorageClass is as {@code now}, or gone. */
+    /** A StorageClass was added, updated or, if {@code now} is null, deleted. */
     record StorageClassSeen(String name, @Nullable StorageClass before,
             @Nullable StorageClass now) implements Input {}
 
-    /** A CSI driver is as {@code now}, or gone. */
+    /** A CSIDriver was added, updated or, if {@code now} is null, deleted. */
     record DriverSeen(String name, @Nullable CsiDriver now) implements Input {}
 
-    /** A node has these CSI drivers; null for none. */
+    /** A CSINode was added, updated or, if {@code now} is null, deleted. */
     record NodeDriversSeen(String node, @Nullable CsiNode before, @Nullable CsiNode now) implements Input {}
 
-    /** So much storage is free; null when the report is gone. */
+    /** A CSIStorageCapacity was added, updated or, if {@code now} is null, deleted. */
     record CapacitySeen(String namespace, String name, @Nullable StorageCapacity before,
             @Nullable StorageCapacity now) implements Input {}
 
-    /** A volume is attached to a node; null when it is no more. */
+    /** A VolumeAttachment was added, updated or, if {@code now} is null, deleted. */
     record AttachmentSeen(String name, @Nullable Attachment now) implements Input {}
 
-    /** A ResourceClaim is as {@code now}, or gone. */
+    /** A ResourceClaim was added, updated or, if {@code now} is null, deleted. */
     record DeviceClaimSeen(String namespace, String name, @Nullable DeviceClaim before,
             @Nullable DeviceClaim now) implements Input {}
 
-    /** A ResourceSlice is as {@code now}, or gone. */
+    /** A ResourceSlice was added, updated or, if {@code now} is null, deleted. */
     record SliceSeen(String name, @Nullable DeviceSlice before, @Nullable DeviceSlice now) implements Input {}
 
-    /** A DeviceClass is as {@code now}, or gone. */
+    /** A DeviceClass was added, updated or, if {@code now} is null, deleted. */
     record DeviceClassSeen(String name, @Nullable DeviceClass before, @Nullable DeviceClass now) implements Input {}
 
-    /** A DeviceTaintRule is as {@code now}, or gone. */
+    /** A DeviceTaintRule was added, updated or, if {@code now} is null, deleted. */
     record TaintRuleSeen(String name, @Nullable DeviceTaintRule now) implements Input {}
 
-    /** The claims of a pod that is being bound have their devices and are reserved for it. */
+    /** The ResourceClaims of an assumed pod have been allocated and reserved for it. */
     record Reserved(Pod pod, List<DeviceClaim> claims) implements Input {}
 
-    /** Everything there was at the start has been told. */
+    /** All informers have delivered their initial lists. */
     record Synced() implements Input {}
 
     /**
-     * This process leads now, or no more.
+     * This process acquired or lost leadership.
      *
-     * @param taken completed when the loop has taken it in: from then on it decides, or does not
+     * @param taken completed once the loop has applied the change, and has started or stopped scheduling
      */
     record Leading(boolean leads, CompletableFuture<Void> taken) implements Input {}
 
     /**
-     * An attempt to bind a pod is over.
+     * The result of an attempt to bind a pod.
      *
-     * @param error why it failed, empty when it did not
+     * @param error the error message, or empty on success
      */
     record Bound(Pod pod, Outcome outcome, String error) implements Input {
-        /** How it ended. */
         public enum Outcome {
             BOUND,
-            /** There is no such pod any more. */
+            /** The pod no longer exists. */
             GONE,
-            /** This process may not write, or reached no server: nothing has happened. */
+            /** The request was not sent, because this process may not write or no server was reachable. */
             NOT_SENT,
-            /** Refused, or what has happened is not known. */
+            /** The request was rejected, or its outcome is unknown. */
             FAILED
         }
     }

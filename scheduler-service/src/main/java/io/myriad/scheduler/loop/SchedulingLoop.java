@@ -40,16 +40,16 @@ import io.myriad.scheduler.queue.SchedulingQueue;
 public final class SchedulingLoop {
     private static final Logger log = LoggerFactory.getLogger(SchedulingLoop.class);
 
-    /** What may wait to be taken in. */
+    /** Capacity of the mailbox. */
     private static final int MAILBOX_MAX = 65_536;
-    /** Inputs taken in before pods are tried again. */
+    /** Maximum number of inputs applied before pods are scheduled again. */
     private static final int INPUTS_PER_STEP = 4_096;
-    /** Pods tried before inputs are taken in again. */
+    /** Maximum number of pods attempted before inputs are applied again. */
     private static final int PODS_PER_STEP = 64;
     private static final long FLUSH_INTERVAL_MILLIS = 30_000;
     private static final long NAP_MAX_MILLIS = 1_000;
 
-    /** A binding under way, since the pod was reserved a place. */
+    /** An in-flight binding, with the start times of its scheduling cycle and its reservation. */
     private record Binding(QueuedPod queued, long startNanos, long reservedNanos) {}
 
     private final ClusterState cluster;
@@ -68,7 +68,7 @@ public final class SchedulingLoop {
     private boolean leading;
     private long flushMillis;
 
-    /** @param algorithms one for each profile; only pods that name one of them are scheduled */
+    /** @param algorithms one per profile; only pods with a matching scheduler name are scheduled */
     public SchedulingLoop(ClusterState cluster, List<Algorithm> algorithms, SchedulingQueue queue, PodWriter writer,
             LoopListener listener) {
         this.cluster = cluster;
@@ -80,9 +80,9 @@ public final class SchedulingLoop {
         this.failures = new FailureHandler(cluster, queue, writer, listener);
     }
 
-    // ---- driving
+    // ---- main loop
 
-    /** Tells the loop something. Waits while the mailbox is full; thread-safe. */
+    /** Enqueues an input. Blocks while the mailbox is full. Thread-safe. */
     public void submit(Input input) {
         try {
             mailbox.put(input);
@@ -91,7 +91,7 @@ public final class SchedulingLoop {
         }
     }
 
-    /** Works until the thread is interrupted. */
+    /** Runs the loop until the thread is interrupted. */
     public void run(LongSupplier millis) {
         while (!Thread.currentThread().isInterrupted()) {
             long napMillis = step(millis.getAsLong());
@@ -107,10 +107,10 @@ public final class SchedulingLoop {
     }
 
     /**
-     * Takes in what has come and tries some pods.
+     * Applies the queued inputs and attempts a batch of pods.
      *
-     * @param nowMillis a steady clock
-     * @return after how many milliseconds there is something to do even if nothing comes, 0 for at once
+     * @param nowMillis the current time on a monotonic clock
+     * @return the milliseconds until the next step is due without new input; 0 for immediately
      */
     public long step(long nowMillis) {
         batch.clear();
@@ -138,9 +138,9 @@ public final class SchedulingLoop {
         return Math.clamp(queue.dueMillis() - nowMillis, 1, NAP_MAX_MILLIS);
     }
 
-    // ---- what is seen
+    // ---- inputs
 
-    /** An input that cannot be applied fails alone. */
+    /** Applies an input. An error is logged and does not affect other inputs. */
     private void take(Input input, long nowMillis) {
         try {
             apply(input, nowMillis);
@@ -271,7 +271,7 @@ public final class SchedulingLoop {
         if (known != null && binding.containsKey(uid) && (awaited.end(uid) || devices.isPreparing(uid))) {
             cluster.volumes().takeBack(uid);
             devices.release(known);
-            binding.remove(uid); // no answer will come
+            binding.remove(uid); // no binding result will arrive
         }
         failures.clearNomination(uid);
         queue.gone(uid);
@@ -300,7 +300,7 @@ public final class SchedulingLoop {
 
     private void deviceClaimSeen(Input.DeviceClaimSeen seen, long nowMillis) {
         if (seen.now() != null && seen.now().isOlderThan(seen.before())) {
-            // The store was restored from a snapshot: the known version no longer counts.
+            // The store was restored from a snapshot, so the cached version is no longer valid.
             cluster.devices().setClaim(seen.namespace(), seen.name(), null);
         }
         cluster.devices().setClaim(seen.namespace(), seen.name(), seen.now());
@@ -325,7 +325,7 @@ public final class SchedulingLoop {
         }
     }
 
-    /** Binds a pod when its devices are ready, which their drivers say in the claims. */
+    /** Binds a pod once the drivers report its devices' binding conditions in the claims. */
     private void whenReady(Pod pod, long nowMillis) {
         if (!binding.containsKey(pod.uid())) {
             return;
@@ -366,7 +366,7 @@ public final class SchedulingLoop {
         }
     }
 
-    // ---- decisions
+    // ---- scheduling
 
     private boolean tryNext(long nowMillis) {
         QueuedPod queued = queue.next(nowMillis);
@@ -482,7 +482,7 @@ public final class SchedulingLoop {
             queue.happened(new ClusterEvent.PodRemoved(pod), nowMillis);
         }
         if (placed.containsKey(pod.uid())) {
-            queue.gone(pod.uid()); // somebody else has bound it
+            queue.gone(pod.uid()); // another client has bound it
         } else {
             notBound(queued, bound, nanos, nowMillis);
         }
@@ -491,7 +491,7 @@ public final class SchedulingLoop {
     private void notBound(QueuedPod queued, Input.Bound bound, long nanos, long nowMillis) {
         Pod pod = bound.pod();
         switch (bound.outcome()) {
-            case GONE -> log.debug("pod {} is gone", pod.key()); // the watch will say so too
+            case GONE -> log.debug("pod {} is gone", pod.key()); // the watch reports the deletion too
             case NOT_SENT -> queue.failed(queued, nowMillis);
             case FAILED -> {
                 log.warn("Failed to bind pod {} to node {}: {}", pod.key(), pod.node(), bound.error());

@@ -20,29 +20,29 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 
 /**
- * The pods that wait to be scheduled.
+ * The scheduling queue of pending pods.
  *
  * <pre>
- *   gated --gates gone--> ACTIVE --next--> (being tried) --bound--> gone
- *                          ^  ^                 |
- *                          |  +-- rested --- BACKOFF <-- error, or event while resting
- *                          +-- event that may help --- UNSCHEDULABLE <-- refused
+ *   gated --gates removed--> ACTIVE --next--> (in flight) --bound--> removed
+ *                             ^  ^                  |
+ *                             |  +-- expired --- BACKOFF <-- error, or event during backoff
+ *                             +-- event that may help --- UNSCHEDULABLE <-- rejected
  * </pre>
  *
  * <p>Active pods are ordered by priority, then by the time they have waited. A pod that could not be scheduled backs
- * off for one second, doubled with each failure up to ten by default, and is retried when an event may make it schedulable, or
- * after five minutes. When the queue is idle, pods are retried before their backoff ends, except after errors.
- * Unschedulable pods are grouped by template, so that an event is evaluated once for all pods of a controller.
+ * off for one second, doubled with each failure up to ten by default, and is retried when an event may make it
+ * schedulable, or after five minutes. When the queue is idle, pods are retried before their backoff ends, except after
+ * errors. Unschedulable pods are grouped by template, so that an event is evaluated once for all pods of a controller.
  */
 public final class SchedulingQueue {
-    /** A refused pod is tried again after this time even if nothing seems to have happened. */
+    /** An unschedulable pod is retried after this time even without a relevant event. */
     static final long FLUSH_MILLIS = 300_000;
 
-    /** Hears where pods are put, for metrics. */
+    /** Notified when a pod enters a sub-queue, for metrics. */
     public interface Listener {
         /**
          * @param queue {@code active}, {@code backoff}, {@code unschedulable} or {@code gated}
-         * @param event why, in upstream's words
+         * @param event upstream's label for the cause
          */
         void queued(String queue, String event);
     }
@@ -53,9 +53,9 @@ public final class SchedulingQueue {
     private static final Comparator<QueuedPod> BY_REST = Comparator.comparingLong(queued -> queued.restedMillis);
 
     /**
-     * Why pods wait.
+     * A profile and a plugin that rejected pods.
      *
-     * @param profile the scheduler that they name
+     * @param profile the pods' scheduler name
      */
     public record Refusal(String profile, Plugin plugin) {}
 
@@ -69,17 +69,17 @@ public final class SchedulingQueue {
     private int gatedCount;
 
     /**
-     * @param firstRestMillis how long a pod backs off after its first failure
-     * @param longestRestMillis how long it backs off at most
+     * @param firstRestMillis a pod's backoff after its first failure
+     * @param longestRestMillis a pod's maximum backoff
      */
     public SchedulingQueue(long firstRestMillis, long longestRestMillis, Listener listener) {
         this.podBackoff = new Backoff(firstRestMillis, longestRestMillis);
         this.listener = listener;
     }
 
-    // ---- what happens to pods
+    // ---- pod events
 
-    /** A pod without a node was seen, for the first time or again. */
+    /** Adds or updates an unscheduled pod. */
     public void seen(Pod pod, long nowMillis) {
         QueuedPod queued = known.get(pod.uid());
         boolean gated = pod.pending() != null && pod.pending().gated();
@@ -108,7 +108,7 @@ public final class SchedulingQueue {
         }
     }
 
-    /** A pod is gone, or has a node. */
+    /** Removes a pod that was deleted or bound. */
     public void gone(String uid) {
         QueuedPod queued = known.remove(uid);
         if (queued != null) {
@@ -116,7 +116,10 @@ public final class SchedulingQueue {
         }
     }
 
-    /** The pod to try next, or null. The caller says what came of it: {@link #gone}, {@link #refused} or {@link #failed}. */
+    /**
+     * Pops the next pod to schedule, or returns null. The caller reports the result with {@link #gone},
+     * {@link #refused} or {@link #failed}.
+     */
     public @Nullable QueuedPod next(long nowMillis) {
         QueuedPod queued = active.first();
         if (queued == null) {
@@ -130,7 +133,7 @@ public final class SchedulingQueue {
         return queued;
     }
 
-    /** No node could take the pod: it waits for an event that may change this. */
+    /** Marks a pod as unschedulable. It waits for an event that may change that. */
     public void refused(QueuedPod queued, Set<Plugin> plugins, long nowMillis) {
         if (known.get(queued.pod().uid()) == queued) {
             fail(queued, false, nowMillis);
@@ -139,7 +142,7 @@ public final class SchedulingQueue {
         }
     }
 
-    /** The attempt failed for reasons that are none of the pod's: it is tried again after a rest. */
+    /** Moves a pod to the backoff queue after an attempt failed with an error. */
     public void failed(QueuedPod queued, long nowMillis) {
         if (known.get(queued.pod().uid()) == queued && queued.place == QueuedPod.Place.NOWHERE) {
             fail(queued, true, nowMillis);
@@ -156,7 +159,7 @@ public final class SchedulingQueue {
         queued.rejectedBy.clear();
     }
 
-    /** A pod is worth another try at once, as room was made for it. */
+    /** Moves an unschedulable or backing-off pod to the active queue immediately. */
     public void activate(String uid, String event, long nowMillis) {
         QueuedPod queued = known.get(uid);
         if (queued != null && (queued.place == QueuedPod.Place.UNSCHEDULABLE
@@ -167,9 +170,9 @@ public final class SchedulingQueue {
         }
     }
 
-    // ---- what happens to the cluster
+    // ---- cluster events
 
-    /** Wakes the refused pods that the event may help. */
+    /** Requeues the unschedulable pods that the event may make schedulable. */
     public void happened(ClusterEvent event, long nowMillis) {
         if (refusedCount == 0) {
             return;
@@ -179,7 +182,7 @@ public final class SchedulingQueue {
             Map<Plugin, Boolean> helps = new EnumMap<>(Plugin.class);
             for (QueuedPod queued : pods.values()) {
                 if (queued.rejectedBy.isEmpty()) {
-                    helped.add(queued); // there was no node at all
+                    helped.add(queued); // no plugin rejected it: the cluster had no nodes
                 }
                 for (Plugin plugin : queued.rejectedBy) {
                     if (helps.computeIfAbsent(plugin, asked -> QueueingHints.mayHelp(asked, template, event))) {
@@ -195,7 +198,7 @@ public final class SchedulingQueue {
         });
     }
 
-    /** Does what is due by the clock. */
+    /** Moves pods whose backoff has expired to the active queue. */
     public void tick(long nowMillis) {
         for (QueuedPod queued = backoff.first(); queued != null
                 && queued.restedMillis <= nowMillis; queued = backoff.first()) {
@@ -204,7 +207,7 @@ public final class SchedulingQueue {
         }
     }
 
-    /** Tries again what has waited for too long; called every half a minute or so. */
+    /** Requeues pods that have been unschedulable for too long. Called about every 30 seconds. */
     public void flush(long nowMillis) {
         List<QueuedPod> old = new ArrayList<>();
         refused.values().forEach(pods -> pods.values().forEach(queued -> {
@@ -218,13 +221,13 @@ public final class SchedulingQueue {
         });
     }
 
-    /** When {@link #tick} has something to do next; {@code Long.MAX_VALUE} for never. */
+    /** Returns when the next backoff expires, or {@code Long.MAX_VALUE} if there is none. */
     public long dueMillis() {
         QueuedPod queued = backoff.first();
         return queued == null ? Long.MAX_VALUE : queued.restedMillis;
     }
 
-    // ---- places
+    // ---- sub-queues
 
     private void release(QueuedPod queued, String event, long nowMillis) {
         if (queued.failures > 0 && queued.restedMillis > nowMillis) {
@@ -299,7 +302,7 @@ public final class SchedulingQueue {
         return gatedCount;
     }
 
-    /** How many refused pods each part of the decision has refused. */
+    /** Returns the number of unschedulable pods by profile and rejecting plugin. */
     public Map<Refusal, Integer> refusals() {
         Map<Refusal, Integer> refusals = new HashMap<>();
         refused.values().forEach(pods -> pods.values().forEach(queued -> queued.rejectedBy.forEach(
@@ -307,7 +310,7 @@ public final class SchedulingQueue {
         return refusals;
     }
 
-    /** The pod as it waits, or null. */
+    /** Returns the queued pod with this UID, or null. */
     public @Nullable Pod get(String uid) {
         QueuedPod queued = known.get(uid);
         return queued == null ? null : queued.pod();

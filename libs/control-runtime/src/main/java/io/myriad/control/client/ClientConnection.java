@@ -8,17 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a component finds the API.
+ * How a component connects to the API server.
  *
- * @param kubeconfig a file that says it; null: as a pod is told
- * @param servers API servers to use instead of the kubeconfig's
+ * @param kubeconfig the kubeconfig file, or null for the in-cluster configuration
+ * @param servers the API servers to use instead of the kubeconfig's
  */
 public record ClientConnection(@Nullable Path kubeconfig, List<URI> servers) {
     /**
-     * What the kubeconfig or the pod says.
+     * Loads the kubeconfig or the in-cluster configuration.
      *
-     * @throws IOException when a file cannot be read
-     * @throws IllegalArgumentException when its content is wrong, or there is neither
+     * @throws IOException if a file cannot be read
+     * @throws IllegalArgumentException if it is invalid, or neither is available
      */
     public KubeConfig config() throws IOException {
         return kubeconfig == null ? KubeConfig.inCluster(System.getenv()) : KubeConfig.read(kubeconfig);

@@ -5,14 +5,14 @@ import java.time.Duration;
 import io.myriad.flags.InvalidFlagException;
 
 /**
- * How replicas of a component elect a leader.
+ * The leader election settings of a component.
  *
- * @param enabled whether they do; false where there is nobody to compete with
- * @param namespace where the Lease is
+ * @param enabled whether leader election is enabled; unnecessary for a single replica
+ * @param namespace the Lease's namespace
  * @param name the Lease's name
- * @param leaseDuration how long others wait after the last renewal they saw before they take over
- * @param renewDeadline how long after its last renewal a leader stops acting as one
- * @param retryPeriod between renewals, and between looks at somebody else's lease
+ * @param leaseDuration how long candidates wait after the last observed renewal before they take over
+ * @param renewDeadline how long after its last renewal the leader stops acting as leader
+ * @param retryPeriod the interval between renewals, and between attempts to acquire the lease
  */
 public record LeaderElection(boolean enabled, String namespace, String name, Duration leaseDuration,
         Duration renewDeadline, Duration retryPeriod) {
@@ -31,10 +31,10 @@ public record LeaderElection(boolean enabled, String namespace, String name, Dur
     }
 
     /**
-     * The times for one replica.
+     * Returns the election options for one replica.
      *
-     * @param identity who it is
-     * @param callTimeoutMillis how long one call may take
+     * @param identity the replica's identity
+     * @param callTimeoutMillis the timeout of one API request
      */
     public ElectionOptions times(String identity, long callTimeoutMillis) {
         return new ElectionOptions(identity, leaseDuration.toMillis(), renewDeadline.toMillis(), retryPeriod.toMillis(),

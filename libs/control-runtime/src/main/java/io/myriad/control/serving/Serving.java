@@ -7,24 +7,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where and how a component serves.
+ * The secure serving options of a component.
  *
- * @param address
- *            where to listen, such as {@code 127.0.0.1}
- * @param port
- *            the port, 0 for any
- * @param certificate
- *            a PEM file; null for a self-signed certificate, which is made in the background
- * @param key
- *            its private key
- * @param clientAuthorities
- *            a PEM file with who vouches for the certificates of clients; null: clients need a token
- * @param flags
- *            all flags with their values, to be shown
+ * @param address the bind address, such as {@code 127.0.0.1}
+ * @param port the port, or 0 for an ephemeral one
+ * @param certificate the PEM file of the serving certificate, or null to generate a self-signed one
+ * @param key the file of its private key
+ * @param clientAuthorities the PEM file of the client CAs, or null if clients must use a token
+ * @param flags supplies all flag values, for {@code /flagz}
  */
 public record Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
         @Nullable Path clientAuthorities, Supplier<Map<String, String>> flags) {
-    /** A component that has no command line. */
+    /** Creates the options of a component without command-line flags. */
     public Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
             @Nullable Path clientAuthorities) {
         this(address, port, certificate, key, clientAuthorities, Map::of);
