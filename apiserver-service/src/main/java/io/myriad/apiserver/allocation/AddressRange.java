@@ -48,12 +48,12 @@ public record AddressRange(Cidr network) {
         return ranges;
     }
 
-    /** The range in canonical CIDR form. */
+    /** Returns the range in canonical CIDR form. */
     public String cidr() {
         return network.toString();
     }
 
-    /** {@code IPv4} or {@code IPv6}. */
+    /** Returns the IP family, {@code IPv4} or {@code IPv6}. */
     public String family() {
         return network.isIpv4() ? "IPv4" : "IPv6";
     }
@@ -72,7 +72,7 @@ public record AddressRange(Cidr network) {
         return usable().min(BigInteger.valueOf(Integer.MAX_VALUE)).intValue();
     }
 
-    /** The address of an index from 1 to {@link #size}, in canonical form. */
+    /** Returns the address of an index from 1 to {@link #size}, in canonical form. */
     public String address(int index) {
         return network.address(index);
     }
@@ -89,7 +89,7 @@ public record AddressRange(Cidr network) {
         return size() <= BAND_MIN ? 0 : Math.clamp(size() / 16, BAND_MIN, BAND_MAX);
     }
 
-    /** A random index of the upper band. */
+    /** Returns a random address index in the upper (dynamic) band. */
     int randomIndex(RandomGenerator random) {
         return staticBandSize() + 1 + random.nextInt(size() - staticBandSize());
     }

@@ -305,12 +305,12 @@ final class Feed implements AutoCloseable {
         return head;
     }
 
-    /** The revision below which the store's history is known to be compacted. */
+    /** Returns the revision below which the store's history is known to be compacted. */
     long compactedRevision() {
         return compactedRevision;
     }
 
-    /** The store's current revision, read from a quorum. */
+    /** Returns the store's current revision, read from a quorum. */
     long currentRevision() {
         long before = head;
         KeyValueStore.Revisions now = store.revisions();

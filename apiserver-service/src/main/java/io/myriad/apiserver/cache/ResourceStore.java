@@ -57,7 +57,7 @@ final class ResourceStore {
         return metrics;
     }
 
-    /** The current version of an object, or null. Linearizable. */
+    /** Returns the current version of an object, or null. Linearizable. */
     @Nullable
     CachedObject get(String namespace, String name) {
         if (!isPlace(namespace, name)) {

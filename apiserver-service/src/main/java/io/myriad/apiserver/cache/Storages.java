@@ -106,7 +106,7 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * The storage of a built-in resource, the same for all resources with the same objects.
+     * Returns the storage of a built-in resource, the same for all resources with the same objects.
      *
      * @throws IllegalArgumentException for a resource whose objects are not stored, such as a review
      */
@@ -127,7 +127,7 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * The storage of a custom resource, the same for all its versions.
+     * Returns the storage of a custom resource, the same for all its versions.
      *
      * @param resource any of its versions
      * @param storageVersion the version that is stored

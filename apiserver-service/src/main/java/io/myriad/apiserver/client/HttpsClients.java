@@ -47,7 +47,7 @@ public final class HttpsClients {
         this.seen = seen;
     }
 
-    /** The client for a server. */
+    /** Returns the client for a server. */
     public HttpClient of(Server server) throws IOException {
         HttpClient known = clients.getIfPresent(server);
         if (known != null) {

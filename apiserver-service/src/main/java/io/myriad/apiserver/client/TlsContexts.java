@@ -27,7 +27,7 @@ public final class TlsContexts {
         this.credential = credential;
     }
 
-    /** The context for a server. */
+    /** Returns the context for a server. */
     public SSLContext of(HttpsClients.Server server) throws IOException {
         SSLContext context = contexts.getIfPresent(server);
         if (context == null) {

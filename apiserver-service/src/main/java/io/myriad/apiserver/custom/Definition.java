@@ -43,7 +43,7 @@ record Definition(ObjectNode object) {
             return node.path("storage").booleanValue(false);
         }
 
-        /** The schema, or a missing node. */
+        /** Returns the version's {@code openAPIV3Schema}, or a missing node. */
         JsonNode schema() {
             return node.path("schema").path("openAPIV3Schema");
         }
@@ -52,7 +52,7 @@ record Definition(ObjectNode object) {
             return node.path("subresources").path("status").isObject();
         }
 
-        /** The scale subresource, or a missing node. */
+        /** Returns the scale subresource, or a missing node. */
         JsonNode scale() {
             return node.path("subresources").path("scale");
         }
@@ -155,7 +155,7 @@ record Definition(ObjectNode object) {
         return new GroupVersionResource(group(), version, plural());
     }
 
-    /** The condition of this type, or a missing node. */
+    /** Returns the condition of this type, or a missing node. */
     JsonNode condition(String type) {
         for (JsonNode condition : object.path("status").path("conditions")) {
             if (condition.path("type").stringValue("").equals(type)) {

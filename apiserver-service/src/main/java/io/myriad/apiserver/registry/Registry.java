@@ -107,7 +107,7 @@ public final class Registry {
     }
 
     /**
-     * The fast path for an update that changes only a timestamp, such as a Lease renewal.
+     * Returns the fast path for an update that changes only a timestamp, such as a Lease renewal.
      *
      * @param sent the object in its protobuf envelope
      * @return null if the fast path does not apply; the caller must then call {@link #update}
@@ -116,7 +116,7 @@ public final class Registry {
         return renewer.renew(resource, sent, request);
     }
 
-    /** The change that a PUT makes. */
+    /** Returns the change for a PUT request. */
     public Updater.Change replacement(ServedResource resource, ObjectNode sent, WriteRequest request) {
         Metadata metadata = Metadata.of(sent);
         Writes.matchNamespace(metadata, resource.resource().namespaced() ? request.namespace() : "");

@@ -88,12 +88,12 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
         return resource.type();
     }
 
-    /** The name of the resource in errors: {@code pods}, {@code deployments.apps}. */
+    /** Returns the name of the resource in errors: {@code pods}, {@code deployments.apps}. */
     public String groupResource() {
         return resource.name().groupResource();
     }
 
-    /** The selectable fields, mapped to their names in storage. */
+    /** Returns the selectable fields, mapped to their names in storage. */
     public Map<String, String> selectableFields() {
         Set<String> fields = new TreeSet<>(strategy.selectableFields().keySet());
         fields.add("metadata.name");

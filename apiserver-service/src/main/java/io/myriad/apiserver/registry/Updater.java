@@ -28,7 +28,7 @@ public final class Updater {
     public static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
             + " and try again";
 
-    /** Makes the new object. */
+    /** Computes the updated object from the current one. */
     public interface Change {
         /**
          * @param existing the current object, which must not be modified; null for a create-on-update
@@ -38,35 +38,35 @@ public final class Updater {
     }
 
     /**
-     * What part of an object a write is about.
+     * The rules for updating one part of an object, such as its spec or status.
      *
-     * @param target what the strategy is told
-     * @param prepare brings the new object into form given the old one: what this write may not change is taken over
-     * @param validate what is wrong with the result, beyond metadata
-     * @param admitted what admission sees of the write
+     * @param target the target passed to the strategy
+     * @param prepare copies the fields that this update may not change from the old object
+     * @param validate validates the result, except for its metadata
+     * @param admitted presents the update to admission
      */
     public record Scope(Strategy.Target target, Prepare prepare, Validate validate, Admitted admitted) {
-        /** A write whose objects are admitted as they are. */
+        /** Creates a scope that passes the objects to admission unchanged. */
         public Scope(Strategy.Target target, Prepare prepare, Validate validate) {
             this(target, prepare, validate, (write, admission) -> admission.accept(write));
         }
 
-        /** Takes over what may not be changed. */
+        /** Resets the fields that the update may not change (upstream's {@code PrepareForUpdate}). */
         public interface Prepare {
             void apply(ObjectNode object, ObjectNode old);
         }
 
-        /** Finds what is wrong. */
+        /** Validates the update. */
         public interface Validate {
             List<FieldError> apply(ObjectNode object, ObjectNode old);
         }
 
-        /** Shows admission the write, or the part that it is about, and takes over what admission changed. */
+        /** Passes the update, or its subresource view, to admission and copies mutations back. */
         public interface Admitted {
             void show(AdmissionPlugin.Attributes write, Consumer<AdmissionPlugin.Attributes> admission);
         }
 
-        /** The write that the strategy knows. */
+        /** Returns the scope that the resource's strategy defines for a target. */
         public static Scope of(ServedResource resource, Strategy.Target target) {
             return new Scope(target, (object, old) -> resource.strategy().prepareForUpdate(target, object, old),
                     (object, old) -> resource.strategy().validateUpdate(target, object, old));
@@ -87,10 +87,10 @@ public final class Updater {
     }
 
     /**
-     * Changes an object.
+     * Updates an object.
      *
-     * @param change makes the new object from the current one; may be called several times
-     * @param createCheck asked before an object is created that is not there; null when it may not be created
+     * @param change computes the new object from the current one; may be called several times
+     * @param createCheck called before a missing object is created; null if create-on-update is not allowed
      */
     public Result update(ServedResource resource, Scope scope, Change change, WriteRequest request,
             @Nullable CreateCheck createCheck) {

@@ -88,9 +88,9 @@ public final class Writes {
     }
 
     /**
-     * Puts the request's namespace into the object, or refuses one that differs.
+     * Defaults the object's namespace to the request's, and rejects a mismatch.
      *
-     * @param namespace the namespace of the path, empty for cluster-scoped resources
+     * @param namespace the namespace in the URL, empty for cluster-scoped resources
      */
     public static void matchNamespace(Metadata metadata, String namespace) {
         if (namespace.isEmpty() || metadata.namespace().isEmpty()) {
@@ -101,7 +101,7 @@ public final class Writes {
         }
     }
 
-    /** Refuses an object whose name is missing or is not the path's. */
+    /** Rejects an object whose name is missing or differs from the name in the URL. */
     public static void matchName(Metadata metadata, String name) {
         if (metadata.name().isEmpty()) {
             throw new StatusException(Status.badRequest("name must be provided"));

@@ -139,7 +139,10 @@ public final class EtcdStore implements KeyValueStore {
         }
     }
 
-    /** The header holds the store's current revision, which is the revision read only if the request specified none. */
+    /**
+     * Returns the header holds the store's current revision, which is the revision read only if the request specified
+     * none.
+     */
     private static Page page(RangeResponse response, long asked) {
         List<KeyValue> items = new ArrayList<>(response.getKvsCount());
         for (io.myriad.store.api.mvcc.KeyValue item : response.getKvsList()) {

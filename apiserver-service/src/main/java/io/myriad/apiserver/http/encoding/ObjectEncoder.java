@@ -108,7 +108,7 @@ public final class ObjectEncoder {
         return tree;
     }
 
-    /** The protobuf message of an object in the served version, without envelope. */
+    /** Returns the protobuf message of an object in the served version, without envelope. */
     public byte[] message(ServedResource resource, CachedObject object) {
         return resource.form().servesStoredBytes() && resource.form().encoding() == Encoding.PROTOBUF
                 ? object.bytes()
@@ -131,7 +131,7 @@ public final class ObjectEncoder {
         return out.toByteArray();
     }
 
-    /** A tree as protobuf in its envelope. */
+    /** Encodes a tree as protobuf, wrapped in the {@code runtime.Unknown} envelope. */
     static byte[] envelope(GroupVersionKind kind, ObjectType type, ObjectNode object) {
         return Envelope.wrap(kind.apiVersion(), kind.kind(), ProtobufWriter.write(object, type));
     }

@@ -9,7 +9,7 @@ public final class Protobuf {
 
     private Protobuf() {}
 
-    /** The tag of a length-delimited field with a number below 16. */
+    /** Returns the tag of a length-delimited field with a number below 16. */
     public static int lengthDelimitedTag(int field) {
         return field << 3 | LENGTH_DELIMITED;
     }

@@ -111,7 +111,7 @@ public final class WatchFrames {
         }
     }
 
-    /** The object of a bookmark or an error. */
+    /** Returns the object of a BOOKMARK or ERROR event. */
     private ObjectNode tree(Event event) {
         Status status = event.status();
         if (event.type() == EventType.ERROR && status != null) {

@@ -18,7 +18,7 @@ public final class Addresses {
         return text.indexOf(':') >= 0;
     }
 
-    /** {@code IPv4} or {@code IPv6}, for a valid address. */
+    /** Returns the IP family of a valid address, {@code IPv4} or {@code IPv6}. */
     public static String family(String text) {
         return isV6(text) ? "IPv6" : "IPv4";
     }

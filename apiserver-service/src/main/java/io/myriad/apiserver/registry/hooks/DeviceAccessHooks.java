@@ -114,7 +114,7 @@ public final class DeviceAccessHooks implements WriteHooks {
         return IDENTITY.stream().map(device::path).toList();
     }
 
-    /** The only node on which the allocated devices can be used, or empty. */
+    /** Returns the only node on which the allocated devices can be used, or empty. */
     private static String node(JsonNode allocation) {
         JsonNode terms = allocation.path("nodeSelector").path("nodeSelectorTerms");
         JsonNode fields = terms.path(0).path("matchFields");
@@ -149,7 +149,7 @@ public final class DeviceAccessHooks implements WriteHooks {
     private static int requested(ObjectNode claim) {
         JsonNode spec = claim.path("spec").has("spec") ? claim.path("spec").path("spec") : claim.path("spec");
         return first(spec.path("devices").path("requests"),
-                // v1beta1 has the fields in the request itself.
+                // In v1beta1 these fields are in the request itself, not in "exactly".
                 request -> request.has("exactly") ? request.path("exactly") : request);
     }
 

@@ -117,7 +117,7 @@ public final class ScaleResource implements ObjectPart {
         };
     }
 
-    /** Admission sees the Scale, not its parent. */
+    /** Passes the update to admission as a Scale rather than as its parent object. */
     private void show(AdmissionPlugin.Attributes write, Consumer<AdmissionPlugin.Attributes> admission) {
         ObjectNode object = Objects.requireNonNull(write.object());
         ObjectNode shown = scaleOf(object);
@@ -198,7 +198,7 @@ public final class ScaleResource implements ObjectPart {
         return new Result.Tree(200, KIND, scale.type(), scaleOf(object), scale);
     }
 
-    /** The Scale of an object. */
+    /** Returns the Scale of an object. */
     private ObjectNode scaleOf(ObjectNode object) {
         ObjectNode result = JsonNodeFactory.instance.objectNode().put("kind", KIND.kind()).put("apiVersion",
                 KIND.apiVersion());

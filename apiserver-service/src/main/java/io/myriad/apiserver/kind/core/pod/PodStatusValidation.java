@@ -176,7 +176,7 @@ final class PodStatusValidation {
         }
     }
 
-    /** With restart policy Never (and OnFailure after success) a container that ended does not run again. */
+    /** Forbids restarting a terminated container with restart policy Never, or with OnFailure after it succeeded. */
     private static void terminatedStaysTerminated(Check status, JsonNode old, String list, String containers) {
         String policy = old.path("spec").path("restartPolicy").stringValue("Always");
         if (policy.equals("Always")) {

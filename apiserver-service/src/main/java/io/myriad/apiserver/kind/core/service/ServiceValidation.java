@@ -119,7 +119,7 @@ public final class ServiceValidation {
         }
     }
 
-    /** A secondary value may be added or released, but no value may change. */
+    /** Allows adding or removing the secondary cluster IP or IP family, but not changing an existing one. */
     private static void keepCommon(Check spec, JsonNode old, String list, String element) {
         Check values = spec.at(list);
         JsonNode before = old.path(list);
