@@ -23,6 +23,7 @@
     <module>libs/cel</module>
     <module>libs/flags</module>
     <module>libs/files</module>
+    <module>libs/process</module>
     <module>libs/certificates</module>
     <module>libs/metrics</module>
     <module>libs/service-starter</module>
@@ -119,6 +120,11 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>process</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>process</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>api-machinery</artifactId>
     </dependency>
     <dependency>

@@ -15,10 +15,6 @@
       <artifactId>micrometer-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>

@@ -16,6 +16,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>process</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>flags</artifactId>
     </dependency>
     <dependency>

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Import;
 
 import io.myriad.flags.FlagValues;
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 import io.myriad.starter.MyriadService;
 import io.myriad.starter.ServiceApplication;
 

@@ -1,6 +1,6 @@
 package io.myriad.apiserver.cache;
 
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 
 /**
  * The limits of a watch cache.

@@ -89,7 +89,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.table.PrinterColumns;
 import io.myriad.certificates.HttpTls;
 import io.myriad.metrics.BuildInfo;
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 
 /** The HTTP server as a whole: assembles its components, listens, and shuts down gracefully. */
 public final class ApiServer implements AutoCloseable {

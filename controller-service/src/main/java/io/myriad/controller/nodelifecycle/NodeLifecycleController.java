@@ -35,7 +35,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 import io.myriad.model.taint.Taint;
 
 /**

@@ -12,7 +12,7 @@ import io.myriad.control.serving.SecurePort;
 import io.myriad.control.serving.Serving;
 import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 
 /**
  * The HTTPS server shared by all simulated kubelets of this process. Each request is handled on its own virtual thread.

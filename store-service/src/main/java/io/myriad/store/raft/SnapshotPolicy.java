@@ -2,7 +2,7 @@ package io.myriad.store.raft;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 
 /**
  * Decides when to write a snapshot, and whether the log may be compacted for it.

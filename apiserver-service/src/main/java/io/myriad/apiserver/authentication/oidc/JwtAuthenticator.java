@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.apiserver.authentication.CertificateAuthenticator;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.cel.ClaimValues;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.require;
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.encoding.BufferedBody;
-import io.myriad.flags.DebugPages;
+import io.myriad.api.zpages.DebugPages;
 
 /** Serves {@link DebugPages}. */
 final class DebugPaths implements NonResourcePaths.PathHandler {

@@ -26,7 +26,7 @@ import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.registry.ResourceCatalog;
-import io.myriad.flags.DebugPages;
+import io.myriad.api.zpages.DebugPages;
 import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 

@@ -33,7 +33,7 @@ import io.myriad.apiserver.http.metrics.RequestMetrics;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.RequestLimits;
 import io.myriad.apiserver.http.stream.ChunkedBody;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * The filter chain of every request, in the order of kube-apiserver: audit ID, authentication, impersonation, limits,

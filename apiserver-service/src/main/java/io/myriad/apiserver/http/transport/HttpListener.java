@@ -56,7 +56,7 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.QueueDelayProbe;
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 
 /**
  * The HTTPS server: one listening socket, HTTP/2 and HTTP/1.1 by ALPN, optional client certificates. Event loops read

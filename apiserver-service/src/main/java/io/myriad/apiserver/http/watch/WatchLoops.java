@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.apiserver.http.stream.ResponseStream;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * Schedules watches on their event loops. Watches with pending events are batched: each loop serves all of them in

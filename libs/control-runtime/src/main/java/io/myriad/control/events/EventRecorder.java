@@ -24,7 +24,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * Sends Events in the background: {@link #record} only adds them to a bounded queue. When the queue is full, events are

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiObject;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * A local cache of a collection, kept current by a watch. For each object it stores the value that the

@@ -25,7 +25,7 @@ import io.myriad.control.client.TransportException;
 import io.myriad.control.client.Watch;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * Lists and watches a collection and passes its state and changes to sinks.

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
-import io.myriad.flags.DebugPages;
+import io.myriad.api.zpages.DebugPages;
 import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 /**
  * Limits repeated log messages of libraries, and those that services mark as {@link LogMarkers#MAY_FLOOD}:

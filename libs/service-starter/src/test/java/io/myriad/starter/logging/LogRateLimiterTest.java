@@ -12,7 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.myriad.metrics.LogMarkers;
+import io.myriad.process.LogMarkers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

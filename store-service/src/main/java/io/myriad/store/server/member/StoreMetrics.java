@@ -13,7 +13,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-import io.myriad.metrics.HeapShare;
+import io.myriad.process.HeapShare;
 import io.myriad.store.mvcc.ValueCacheStats;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.server.options.Versions;

@@ -1,4 +1,4 @@
-package io.myriad.metrics;
+package io.myriad.process;
 
 /**
  * How the heap of a process is divided. Every memory limit in the services is one of these shares, so that they fit

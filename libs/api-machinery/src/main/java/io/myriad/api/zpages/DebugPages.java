@@ -1,4 +1,4 @@
-package io.myriad.flags;
+package io.myriad.api.zpages;
 
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.myriad.flags;
+package io.myriad.api.zpages;
 
 import java.time.Instant;
 import java.time.InstantSource;

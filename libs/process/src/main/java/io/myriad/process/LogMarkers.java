@@ -1,4 +1,4 @@
-package io.myriad.metrics;
+package io.myriad.process;
 
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;

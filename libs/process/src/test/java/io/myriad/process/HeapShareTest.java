@@ -1,18 +1,18 @@
-package io.myriad.metrics;
+package io.myriad.process;
 
 import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import static io.myriad.metrics.HeapShare.API_BODIES;
-import static io.myriad.metrics.HeapShare.API_HISTORY;
-import static io.myriad.metrics.HeapShare.API_LOADING;
-import static io.myriad.metrics.HeapShare.API_OBJECTS;
-import static io.myriad.metrics.HeapShare.API_REQUESTS;
-import static io.myriad.metrics.HeapShare.INFORMERS;
-import static io.myriad.metrics.HeapShare.STORE_STATE;
-import static io.myriad.metrics.HeapShare.STORE_UNSAVED;
+import static io.myriad.process.HeapShare.API_BODIES;
+import static io.myriad.process.HeapShare.API_HISTORY;
+import static io.myriad.process.HeapShare.API_LOADING;
+import static io.myriad.process.HeapShare.API_OBJECTS;
+import static io.myriad.process.HeapShare.API_REQUESTS;
+import static io.myriad.process.HeapShare.INFORMERS;
+import static io.myriad.process.HeapShare.STORE_STATE;
+import static io.myriad.process.HeapShare.STORE_UNSAVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class HeapShareTest {
