@@ -35,8 +35,8 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
-import io.myriad.process.LogMarkers;
 import io.myriad.model.taint.Taint;
+import io.myriad.process.LogMarkers;
 
 /**
  * Monitors the Leases and statuses of nodes. A node without a heartbeat for the grace period gets the conditions

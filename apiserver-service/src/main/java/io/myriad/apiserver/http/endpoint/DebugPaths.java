@@ -3,9 +3,9 @@ package io.myriad.apiserver.http.endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import io.myriad.api.zpages.DebugPages;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.encoding.BufferedBody;
-import io.myriad.api.zpages.DebugPages;
 
 /** Serves {@link DebugPages}. */
 final class DebugPaths implements NonResourcePaths.PathHandler {

@@ -17,6 +17,7 @@ import io.myriad.api.codec.MediaType;
 import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.zpages.DebugPages;
 import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
@@ -26,7 +27,6 @@ import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.registry.ResourceCatalog;
-import io.myriad.api.zpages.DebugPages;
 import io.myriad.metrics.HealthMetrics;
 import io.myriad.metrics.MetricsText;
 

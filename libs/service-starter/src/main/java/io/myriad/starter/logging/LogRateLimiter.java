@@ -1,7 +1,5 @@
 package io.myriad.starter.logging;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -10,10 +8,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.process.LogMarkers;
 
 /**
@@ -25,12 +25,12 @@ import io.myriad.process.LogMarkers;
 public final class LogRateLimiter extends TurboFilter {
     static final int LINES = 3;
     static final int WINDOW_SECONDS = 10;
-    /** Messages that are told apart; one more and counting begins anew. */
+    /** The number of message patterns that are tracked. */
     private static final int MESSAGES_MAX = 1_000;
     private static final String OWN = "io.myriad";
 
     private final LongSupplier nanoTime;
-    private final Map<String, Window> windows = new ConcurrentHashMap<>();
+    private final Cache<String, Window> windows = Caches.withMaximumSize(MESSAGES_MAX);
 
     private static final class Window {
         private long startNanos;
@@ -75,11 +75,8 @@ public final class LogRateLimiter extends TurboFilter {
         if (format == null || !limited || !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
             return FilterReply.NEUTRAL;
         }
-        if (windows.size() >= MESSAGES_MAX) {
-            windows.clear();
-        }
         long now = nanoTime.getAsLong();
-        int leftOut = windows.computeIfAbsent(name + ' ' + format, absent -> new Window(now)).line(now);
+        int leftOut = windows.get(name + ' ' + format, absent -> new Window(now)).line(now);
         if (leftOut > 0) {
             logger.getLoggerContext().getLogger(LogRateLimiter.class)
                     .warn("Suppressed {} messages like the next one", leftOut);
