@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks everything that follows from the flag tables: the properties records, their metadata, and
- * {@code docs/flags.md}. With {@code -Dmyriad.regenerate} it rewrites the last two.
+ * {@code docs/flags.md}. With {@code -Dupdate=true} it rewrites the last two.
  */
 final class FlagReferenceTest {
     static final List<Services.Entry> SERVICES = Services.ALL;
@@ -121,10 +121,10 @@ final class FlagReferenceTest {
 
     private static void verify(String file, String expected) throws IOException {
         Path path = ROOT.resolve(file);
-        if (System.getProperty("myriad.regenerate") != null) {
+        if (Boolean.getBoolean("update")) {
             Files.createDirectories(path.getParent());
             Files.writeString(path, expected);
         }
-        assertThat(path).as("%s, which -Dmyriad.regenerate updates", file).hasContent(expected);
+        assertThat(path).as("%s, which -Dupdate=true updates", file).hasContent(expected);
     }
 }
