@@ -9,5 +9,5 @@ package io.myriad.store.state;
 public record Caller(String name, long authRevision) {
 
     /** An unauthenticated caller. */
-    public static final Caller NOBODY = new Caller("", 0);
+    public static final Caller ANONYMOUS = new Caller("", 0);
 }

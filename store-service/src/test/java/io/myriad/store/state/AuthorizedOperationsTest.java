@@ -55,7 +55,7 @@ final class AuthorizedOperationsTest {
         long revision = machine.auth().revision();
         assertThat(apply(Command.PUT, PUT)).isEqualTo(StoreError.USER_EMPTY);
         assertThat(apply(Command.AUTH_DISABLE, new byte[0])).isEqualTo(StoreError.USER_EMPTY);
-        assertThat(applyAs(Caller.NOBODY, Command.PUT, PUT)).isEqualTo(StoreError.USER_EMPTY);
+        assertThat(applyAs(Caller.ANONYMOUS, Command.PUT, PUT)).isEqualTo(StoreError.USER_EMPTY);
         assertThat(applyAs(new Caller("nobody", revision), Command.PUT, PUT)).isEqualTo(StoreError.PERMISSION_DENIED);
         assertThat(applyAs(new Caller("ünal", revision - 1), Command.PUT, PUT))
                 .isEqualTo(StoreError.AUTH_OLD_REVISION);

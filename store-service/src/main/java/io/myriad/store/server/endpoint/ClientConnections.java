@@ -81,7 +81,7 @@ final class ClientConnections {
      * Returns a handler that sends a keepalive ping to an idle gRPC client, and closes the connection if it does not
      * respond.
      */
-    ChannelHandler closeWhenSilent() {
+    ChannelHandler keepaliveHandler() {
         // An idle time of 0 disables the handler.
         return new IdleStateHandler(limits.asksSilent() ? limits.silenceMillis() : 0, 0, 0, TimeUnit.MILLISECONDS) {
             private @Nullable Future<?> end;

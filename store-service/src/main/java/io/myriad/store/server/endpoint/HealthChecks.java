@@ -3,6 +3,7 @@ package io.myriad.store.server.endpoint;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -56,7 +57,7 @@ final class HealthChecks {
             return;
         }
         String name = names.next();
-        java.util.Objects.requireNonNull(checks.get(name)).run(problem -> {
+        Objects.requireNonNull(checks.get(name)).run(problem -> {
             registry.counter("etcd_server_healthchecks_total", "type", kind, "name", name, "status",
                     problem == null ? "success" : "error").increment();
             details.append(problem == null ? "[+]" + name + " ok\n" : "[-]" + name + " failed: " + problem + "\n");

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.netty.buffer.Unpooled;
@@ -148,7 +149,7 @@ final class HttpEndpoint {
      * Runs a health check and reports its error, or null. A local check only requires that the member has not failed;
      * otherwise it also needs a leader and a linearizable read.
      */
-    private void check(boolean local, java.util.function.Consumer<@Nullable String> result) {
+    private void check(boolean local, Consumer<@Nullable String> result) {
         String failure = member.failure();
         if (failure != null) {
             result.accept("ALARM NOSPACE");
@@ -197,7 +198,7 @@ final class HttpEndpoint {
         }
         try {
             return tls.engine().getSession().getPeerCertificates().length > 0;
-        } catch (SSLPeerUnverifiedException none) {
+        } catch (SSLPeerUnverifiedException e) {
             return false;
         }
     }

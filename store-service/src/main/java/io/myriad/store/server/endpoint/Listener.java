@@ -84,7 +84,7 @@ final class Listener extends ChannelInitializer<Channel> {
             }
             if (compared == HTTP2_PREFACE.length) {
                 grpc.addAfter(context);
-                context.pipeline().addAfter(context.name(), null, connections.closeWhenSilent()).remove(this);
+                context.pipeline().addAfter(context.name(), null, connections.keepaliveHandler()).remove(this);
             }
         }
 

@@ -22,14 +22,14 @@ public final class DiskSpace {
      */
     static final long RESERVED_BYTES = 32L << 20;
     /** Free space below which all writes are rejected. */
-    static final long LAST_BYTES = 8L << 20;
+    static final long REJECT_ALL_BYTES = 8L << 20;
     /**
      * Free space below which only deletes are accepted. Above it updates are accepted too, so that clients can mark
      * objects for deletion.
      */
     static final long UPDATE_BYTES = 16L << 20;
     /** At or above this, all writes are accepted again. */
-    static final long ENOUGH_BYTES = 48L << 20;
+    static final long RESUME_BYTES = 48L << 20;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
 
@@ -69,15 +69,15 @@ public final class DiskSpace {
         if (usable < 0) {
             return;
         }
-        full = usable < LAST_BYTES;
+        full = usable < REJECT_ALL_BYTES;
         takesUpdates = usable >= UPDATE_BYTES;
         if (!low && usable < RESERVED_BYTES) {
             low = true;
             log.error(
                     "Low disk space in {}: {} MiB available, accepting only deletes and small updates until {} MiB are available",
                     directory,
-                    usable >> 20, ENOUGH_BYTES >> 20);
-        } else if (low && usable >= ENOUGH_BYTES) {
+                    usable >> 20, RESUME_BYTES >> 20);
+        } else if (low && usable >= RESUME_BYTES) {
             low = false;
             log.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);
         }
@@ -103,7 +103,7 @@ public final class DiskSpace {
      * be truncated after it.
      */
     public void requireRoomToSave(long bytes) throws IOException {
-        require(bytes, LAST_BYTES);
+        require(bytes, REJECT_ALL_BYTES);
     }
 
     /** Whether a file of about this size fits without using reserved space. */

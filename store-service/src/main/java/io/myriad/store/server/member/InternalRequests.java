@@ -22,7 +22,7 @@ import io.myriad.store.state.StoreMachine;
 
 /** The operations that a member proposes on its own behalf. */
 final class InternalRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(InternalRequests.class);
+    private static final Logger log = LoggerFactory.getLogger(InternalRequests.class);
 
     private final Bootstrap bootstrap;
     private final StoreMachine machine;
@@ -50,7 +50,7 @@ final class InternalRequests {
                 || !known.getClientURLsList().equals(attributes.getClientURLsList())) {
             proposer.propose(Command.MEMBER_PUBLISH, attributes.toByteArray(), reply -> {
                 if (reply instanceof StoreError error) {
-                    LOG.warn("Failed to publish this member's client URLs: {}", error.text());
+                    log.warn("Failed to publish this member's client URLs: {}", error.text());
                 }
                 catchUp(done);
             });
@@ -82,7 +82,7 @@ final class InternalRequests {
                 .setAlarm(AlarmType.CORRUPT).setMemberID(memberId).build();
         proposer.propose(Command.MEMBER_ALARM, request.toByteArray(), reply -> {
             if (reply instanceof StoreError error) {
-                LOG.error("Failed to raise CORRUPT alarm for member {}: {}",
+                log.error("Failed to raise CORRUPT alarm for member {}: {}",
                         Long.toHexString(memberId), error.text());
             }
         });
@@ -99,9 +99,9 @@ final class InternalRequests {
         byte[] request = CompactionRequest.newBuilder().setRevision(revision).build().toByteArray();
         proposer.propose(Command.COMPACT, request, reply -> {
             if (reply instanceof StoreError error && error != StoreError.COMPACTED) {
-                LOG.warn("Automatic compaction at revision {} failed: {}", revision, error.text());
+                log.warn("Automatic compaction at revision {} failed: {}", revision, error.text());
             } else {
-                LOG.info("Finished automatic compaction at revision {}", revision);
+                log.info("Finished automatic compaction at revision {}", revision);
             }
         });
     }

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the periodic tasks of a member one after the other, on one thread. */
 final class Ticker implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Ticker.class);
+    private static final Logger log = LoggerFactory.getLogger(Ticker.class);
     private static final long INTERVAL_MILLIS = 250;
 
     private final Runnable beforePause;
@@ -35,7 +35,7 @@ final class Ticker implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException | Error e) {
-                LOG.error("Periodic task failed", e);
+                log.error("Periodic task failed", e);
             }
         }
     }

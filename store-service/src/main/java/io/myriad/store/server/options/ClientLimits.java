@@ -16,30 +16,33 @@ package io.myriad.store.server.options;
  */
 public record ClientLimits(int maxConnections, int maxCalls, int maxResets, long greetingMillis, long idleMillis,
         long pingMillis, long silenceMillis, long silenceTimeoutMillis) {
-    /** Over how long resets are counted. */
+    /** The period over which stream resets are counted. */
     public static final int RESET_WINDOW_SECONDS = 30;
 
-    /** As in etcd's gRPC. */
+    /** Minimum keepalive interval, as in grpc-go. */
     private static final long SHORTEST_SILENCE_MILLIS = 1_000;
 
-    /** The limits of a store, with etcd's keep-alive. API servers keep a few connections; what is counted here is a defence, not a size. */
+    /**
+     * Returns the default limits, with etcd's keepalive settings. API servers need only a few connections; the limits
+     * are there to stop abuse.
+     */
     public static ClientLimits standard() {
         return new ClientLimits(20_000, 10_000, 20_000, 10_000, 90_000, 5_000, 7_200_000, 20_000);
     }
 
-    /** The same with another number of concurrent calls. */
+    /** Returns a copy with another limit on concurrent streams. */
     public ClientLimits withCalls(int calls) {
         return new ClientLimits(maxConnections, calls, maxResets, greetingMillis, idleMillis, pingMillis, silenceMillis,
                 silenceTimeoutMillis);
     }
 
-    /** The same with another keep-alive. A silence of less than a second is made one. */
+    /** Returns a copy with other keepalive settings. An interval below one second is raised to one second. */
     public ClientLimits withKeepAlive(long pings, long silence, long silenceTimeout) {
         return new ClientLimits(maxConnections, maxCalls, maxResets, greetingMillis, idleMillis, pings,
                 silence == 0 ? 0 : Math.max(silence, SHORTEST_SILENCE_MILLIS), silenceTimeout);
     }
 
-    /** Whether silent clients are asked. */
+    /** Whether the server sends keepalive pings to idle clients. */
     public boolean asksSilent() {
         return silenceMillis > 0 && silenceTimeoutMillis > 0;
     }

@@ -8,10 +8,10 @@ import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
 /**
- * What history is kept.
+ * Compaction options.
  *
- * @param automatic what is kept when nobody compacts; null: all
- * @param pace how fast what was compacted is removed
+ * @param automatic the auto-compaction policy; null if it is disabled
+ * @param pace the rate at which compacted versions are removed
  */
 public record CompactionOptions(@Nullable AutoCompaction automatic, CompactionPace pace) {
     private static final String MODE = "--auto-compaction-mode";

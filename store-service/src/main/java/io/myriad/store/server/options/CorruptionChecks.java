@@ -15,7 +15,7 @@ import io.myriad.flags.InvalidFlagException;
  */
 public record CorruptionChecks(boolean initial, @Nullable Duration interval, @Nullable Duration compactionInterval) {
 
-    /** As etcd without flags. */
+    /** No checks, which is etcd's default. */
     public static final CorruptionChecks NONE = new CorruptionChecks(false, null, null);
 
     public static CorruptionChecks of(FeatureGates gates, Duration interval, Duration compaction) {

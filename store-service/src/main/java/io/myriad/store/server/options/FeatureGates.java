@@ -24,9 +24,9 @@ public record FeatureGates(Map<String, Boolean> on) {
     }
 
     /**
-     * A gate.
+     * A feature gate.
      *
-     * @param byDefault whether it is on by default
+     * @param byDefault whether it is enabled by default
      */
     private record Gate(Stage stage, boolean byDefault) {}
 
@@ -37,7 +37,7 @@ public record FeatureGates(Map<String, Boolean> on) {
             new Gate(Stage.ALPHA, false), "LeaseCheckpointPersist", new Gate(Stage.ALPHA, false),
             "PriorityRequest", new Gate(Stage.ALPHA, false), "SetMemberLocalAddr", new Gate(Stage.ALPHA, false));
 
-    /** Reads the flag's value, empty: all as by default. The texts are etcd's. */
+    /** Parses the flag's value; an empty value keeps all defaults. Error messages are etcd's. */
     public static FeatureGates of(String value) {
         Map<String, Boolean> given = new HashMap<>();
         for (String each : value.split(",")) {
@@ -75,7 +75,7 @@ public record FeatureGates(Map<String, Boolean> on) {
         given.put(name, isOn);
     }
 
-    /** Whether a gate is on. */
+    /** Whether a feature gate is enabled. */
     public boolean isOn(String name) {
         return on.getOrDefault(name, false);
     }

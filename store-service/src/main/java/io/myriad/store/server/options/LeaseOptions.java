@@ -3,10 +3,10 @@ package io.myriad.store.server.options;
 import java.time.Duration;
 
 /**
- * How leases end.
+ * Lease options.
  *
- * @param checkpointNanos after how long it is written down what long leases have left; 0: never
- * @param endFirst whether the end of a lease is still taken when so much waits that other writes are refused
+ * @param checkpointNanos interval between checkpoints of the remaining TTL of long leases; 0 disables them
+ * @param endFirst whether lease revocations are still accepted when the proposal queue is full
  */
 public record LeaseOptions(long checkpointNanos, boolean endFirst) {
     public static LeaseOptions of(FeatureGates gates, Duration checkpointInterval) {

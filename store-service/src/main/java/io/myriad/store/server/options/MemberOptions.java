@@ -5,18 +5,18 @@ import java.time.Duration;
 import io.myriad.store.raft.ReplicationOptions;
 
 /**
- * How a member works.
+ * The options of a member.
  *
- * @param raft how its log is replicated and kept
- * @param reconfiguration which changes of the members are allowed
- * @param requests how large requests may be
- * @param space how much it may store
- * @param compaction what history it keeps
- * @param leases how leases end
- * @param tokens what clients get for their passwords
- * @param clientCertificates whether certificates of clients are checked, so that they say who a client is
- * @param corruptionChecks when the members compare what they have
- * @param progressInterval how often idle watchers are told the revision
+ * @param raft replication and retention of the Raft log
+ * @param reconfiguration restrictions on membership changes
+ * @param requests request size limits
+ * @param space storage quota and memory limits
+ * @param compaction compaction of history
+ * @param leases lease checkpoints and revocation
+ * @param tokens the type and lifetime of auth tokens
+ * @param clientCertificates whether client certificates are verified and can identify users
+ * @param corruptionChecks when the members compare their data
+ * @param progressInterval interval of progress notifications to idle watchers
  */
 public record MemberOptions(ReplicationOptions raft, ReconfigurationOptions reconfiguration, RequestLimits requests,
         SpaceOptions space, CompactionOptions compaction, LeaseOptions leases, TokenSettings tokens,

@@ -1,9 +1,9 @@
 package io.myriad.store.server.options;
 
 /**
- * Which changes of the members are allowed.
+ * Restrictions on membership changes.
  *
- * @param strict whether those are refused that could cost the quorum
- * @param maxLearners how many members without a vote there may be
+ * @param strict whether to reject changes that could cost the cluster its quorum
+ * @param maxLearners maximum number of learners
  */
 public record ReconfigurationOptions(boolean strict, int maxLearners) {}

@@ -1,10 +1,10 @@
 package io.myriad.store.server.options;
 
 /**
- * How large requests may be.
+ * Request size limits.
  *
- * @param bytes of an operation
- * @param txnOperations operations in a transaction
+ * @param bytes maximum size of a request
+ * @param txnOperations maximum number of operations in a transaction
  */
 public record RequestLimits(int bytes, int txnOperations) {
     /** How much larger than the largest request a gRPC message may be, as in etcd. */

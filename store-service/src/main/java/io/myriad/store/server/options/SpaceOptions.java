@@ -1,11 +1,11 @@
 package io.myriad.store.server.options;
 
 /**
- * How much may be stored.
+ * Storage options.
  *
- * @param quotaBytes what all keys may take, history included; negative: no limit
- * @param valueCacheBytes what values may take in memory that are in the page file too
- * @param defragmentationBytesPerSecond how fast the page file is made shorter; 0: only when somebody asks for it
+ * @param quotaBytes the storage quota, including history; negative for no limit
+ * @param valueCacheBytes maximum memory for values that are also in the page file
+ * @param defragmentationBytesPerSecond the rate of background defragmentation; 0 to defragment only on request
  */
 public record SpaceOptions(long quotaBytes, long valueCacheBytes, long defragmentationBytesPerSecond) {
     private static final long STANDARD_QUOTA_BYTES = 100L << 30;

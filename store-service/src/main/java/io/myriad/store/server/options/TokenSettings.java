@@ -14,33 +14,31 @@ import io.myriad.flags.InvalidFlagException;
 
 /** The type of auth tokens, as set by {@code --auth-token}. */
 public sealed interface TokenSettings {
-    /** The flag. */
     String FLAG = "--auth-token";
-    /** What {@code jwt} is followed by. */
+    /** The options that may follow {@code jwt} in the flag. */
     Set<String> JWT_PARTS = Set.of("pub-key", "priv-key", "sign-method", "ttl");
-    /** Algorithms that sign. */
+    /** The supported JWT signing algorithms. */
     Set<String> SIGN_METHODS = Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512",
             "HS256", "HS384", "HS512");
 
     /**
-     * Tokens that the cluster itself signs.
+     * Simple tokens, signed with a secret of the cluster.
      *
-     * @param ttlMillis how long one is valid
+     * @param ttlMillis the lifetime of a token
      */
     record Simple(long ttlMillis) implements TokenSettings {}
 
     /**
-     * JSON web tokens, which others can issue too.
+     * JSON Web Tokens, which external issuers can create too.
      *
-     * @param signMethod name of the algorithm, as {@code RS256}
-     * @param publicKey checks signatures; null: the public part of the private key
-     * @param privateKey signs; null: this member only checks. With HS algorithms the file is the secret
-     * @param ttlMillis how long one is valid
+     * @param signMethod the signing algorithm, such as {@code RS256}
+     * @param publicKey the verification key; null to derive it from the private key
+     * @param privateKey the signing key, or the secret for HS algorithms; null if this member only verifies tokens
+     * @param ttlMillis the lifetime of a token
      */
     record Jwt(String signMethod, @Nullable Path publicKey, @Nullable Path privateKey,
             long ttlMillis) implements TokenSettings {}
 
-    /** As the flags say it. */
     static TokenSettings of(String token, int ttlSeconds) {
         long ttlMillis = TimeUnit.SECONDS.toMillis(ttlSeconds);
         String[] parts = token.split(",");

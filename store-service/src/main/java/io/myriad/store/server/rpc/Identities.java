@@ -43,7 +43,7 @@ public final class Identities implements ServerInterceptor {
      * @param error the authentication error, or null
      */
     public record Identity(Caller caller, @Nullable StoreError error) {
-        static final Identity NOBODY = new Identity(Caller.NOBODY, null);
+        static final Identity ANONYMOUS = new Identity(Caller.ANONYMOUS, null);
 
         /**
          * Returns the caller at the current auth revision, for long-lived streams. Pinned tokens keep the revision at
@@ -66,7 +66,7 @@ public final class Identities implements ServerInterceptor {
     /** The caller of the current gRPC call. To be used before the call continues on another thread. */
     public static Identity current() {
         Identity identity = IDENTITY.get();
-        return identity == null ? Identity.NOBODY : identity;
+        return identity == null ? Identity.ANONYMOUS : identity;
     }
 
     @Override
@@ -96,11 +96,11 @@ public final class Identities implements ServerInterceptor {
         if (token != null) {
             Caller caller = tokens.verify(token, state);
             return caller == null
-                    ? new Identity(Caller.NOBODY, StoreError.INVALID_AUTH_TOKEN)
+                    ? new Identity(Caller.ANONYMOUS, StoreError.INVALID_AUTH_TOKEN)
                     : new Identity(caller, null);
         }
         String name = certificates ? commonName(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)) : null;
-        return name == null ? Identity.NOBODY : new Identity(new Caller(name, state.revision()), null);
+        return name == null ? Identity.ANONYMOUS : new Identity(new Caller(name, state.revision()), null);
     }
 
     private static @Nullable String commonName(@Nullable SSLSession session) {

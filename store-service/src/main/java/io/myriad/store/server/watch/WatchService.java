@@ -37,7 +37,7 @@ public final class WatchService {
     static final int STREAM_BUFFER_BYTES = 1 << 20;
 
     private static final byte[] SMALLEST_KEY = {0};
-    private static final Logger LOG = LoggerFactory.getLogger(WatchService.class);
+    private static final Logger log = LoggerFactory.getLogger(WatchService.class);
 
     private final StoreMember member;
     private final Tokens tokens;
@@ -71,7 +71,7 @@ public final class WatchService {
             @Override
             public void onError(Throwable error) {
                 if (Status.fromThrowable(error).getCode() != Status.Code.CANCELLED) {
-                    LOG.debug("A watch stream ended: {}", error.toString());
+                    log.debug("A watch stream ended: {}", error.toString());
                 }
                 stream.close();
             }
@@ -88,7 +88,7 @@ public final class WatchService {
             case CREATE_REQUEST -> create(request.getCreateRequest(), stream, identity);
             case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> stream.requestProgress();
-            case REQUESTUNION_NOT_SET -> LOG.info("Ignoring empty watch request");
+            case REQUESTUNION_NOT_SET -> log.info("Ignoring empty watch request");
         }
     }
 

@@ -37,8 +37,8 @@ class DiskSpaceTest {
     void changesItsMindOnlyAtItsLimits() {
         DiskSpace disk = new DiskSpace(Path.of("data"), usable::get);
         long[][] steps = {{DiskSpace.RESERVED_BYTES, 0}, {DiskSpace.RESERVED_BYTES - 1, 1},
-                {DiskSpace.RESERVED_BYTES, 1}, {DiskSpace.ENOUGH_BYTES - 1, 1}, {-1, 1}, {DiskSpace.ENOUGH_BYTES, 0},
-                {DiskSpace.ENOUGH_BYTES - 1, 0}, {-1, 0}, {0, 1}};
+                {DiskSpace.RESERVED_BYTES, 1}, {DiskSpace.RESUME_BYTES - 1, 1}, {-1, 1}, {DiskSpace.RESUME_BYTES, 0},
+                {DiskSpace.RESUME_BYTES - 1, 0}, {-1, 0}, {0, 1}};
         for (long[] step : steps) {
             usable.set(step[0]);
             disk.measure();
@@ -68,7 +68,7 @@ class DiskSpaceTest {
         byte[] request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
         CompletableFuture<Reply> answer = new CompletableFuture<>();
-        member.propose(Caller.NOBODY, Command.PUT, request, OperationDecoder.put(request), answer::complete);
+        member.propose(Caller.ANONYMOUS, Command.PUT, request, OperationDecoder.put(request), answer::complete);
         return answer.get(30, TimeUnit.SECONDS);
     }
 
@@ -79,7 +79,7 @@ class DiskSpaceTest {
                         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))))
                 .build().toByteArray();
         CompletableFuture<Reply> answer = new CompletableFuture<>();
-        member.propose(Caller.NOBODY, Command.TXN, request, OperationDecoder.txn(request), answer::complete);
+        member.propose(Caller.ANONYMOUS, Command.TXN, request, OperationDecoder.txn(request), answer::complete);
         return answer.get(30, TimeUnit.SECONDS);
     }
 
@@ -102,13 +102,13 @@ class DiskSpaceTest {
             Await.until("updates are rejected", () -> !member.disk().takesUpdates());
             assertThat(change(member, "kept", 0)).isEqualTo(StoreError.DISK_FULL);
             assertThat(remove(member, "kept")).isNotInstanceOf(StoreError.class);
-            usable.set(DiskSpace.LAST_BYTES - 1);
+            usable.set(DiskSpace.REJECT_ALL_BYTES - 1);
             Await.until("the disk is full", () -> member.disk().full());
             assertThat(remove(member, "before")).isEqualTo(StoreError.DISK_FULL);
             CompletableFuture<Boolean> read = new CompletableFuture<>();
             member.awaitRead(error -> read.complete(error == null));
             assertThat(read.get(30, TimeUnit.SECONDS)).as("reads go on").isTrue();
-            usable.set(DiskSpace.ENOUGH_BYTES);
+            usable.set(DiskSpace.RESUME_BYTES);
             Await.until("the member has recovered", () -> member.failure() == null);
             assertThat(put(member, "after")).isNotInstanceOf(StoreError.class);
             revision = member.view().revision();
