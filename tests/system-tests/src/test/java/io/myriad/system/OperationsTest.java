@@ -149,13 +149,15 @@ class OperationsTest {
             });
         }
         // By now the workload has also registered the meters that exist only after their first use.
+        List<String> undocumented = new ArrayList<>();
         for (Map.Entry<String, Integer> service : system.metricsPorts().entrySet()) {
-            assertDocumented(service.getKey(), system.metrics(service.getKey(), service.getValue()));
+            undocumented.addAll(differencesFromReference(system.metrics(service.getKey(), service.getValue())));
         }
+        assertThat(undocumented).isEmpty();
     }
 
     /** Every metric has a help text, and all but those of libraries are as the reference describes them. */
-    private static void assertDocumented(String service, String page) {
+    private static List<String> differencesFromReference(String page) {
         Map<String, MetricCatalog.Metric> table = new TreeMap<>();
         MetricCatalog.all().forEach(metric -> table.put(metric.name(), metric));
         List<String> problems = new ArrayList<>();
@@ -173,7 +175,7 @@ class OperationsTest {
                 problems.add(shown.name() + " has no help text");
             }
         }
-        assertThat(problems).as(service).isEmpty();
+        return problems;
     }
 
     private static List<String> differencesFromUpstream(KubernetesClient client) throws Exception {
