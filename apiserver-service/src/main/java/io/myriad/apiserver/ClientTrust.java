@@ -36,8 +36,8 @@ final class ClientTrust {
                 put(data, "group-headers", proxy.groupHeaders());
                 put(data, "extra-headers-prefix", proxy.extraPrefixes());
             }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return data;
     }

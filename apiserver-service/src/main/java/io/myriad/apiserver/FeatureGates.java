@@ -59,8 +59,8 @@ final class FeatureGates {
     private static void read(Properties defaults) {
         try (InputStream in = FeatureGates.class.getResourceAsStream(FILE)) {
             defaults.load(in);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

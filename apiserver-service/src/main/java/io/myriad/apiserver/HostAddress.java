@@ -34,7 +34,7 @@ final class HostAddress {
     static boolean isForwarded(InetAddress address) {
         try {
             return NetworkInterface.getByInetAddress(address) == null;
-        } catch (SocketException unknown) {
+        } catch (SocketException e) {
             return false;
         }
     }
@@ -47,7 +47,7 @@ final class HostAddress {
             NetworkInterface.networkInterfaces().forEach(one -> one.inetAddresses()
                     .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                     .forEach((one.getName().equals(first) ? preferred : others)::add));
-        } catch (SocketException none) {
+        } catch (SocketException e) {
             return List.of();
         }
         preferred.addAll(others);
@@ -63,7 +63,7 @@ final class HostAddress {
                 }
             }
             return "";
-        } catch (IOException otherSystem) {
+        } catch (IOException e) {
             return "";
         }
     }

@@ -15,7 +15,7 @@ import io.myriad.apiserver.authorization.RbacAuthorizer;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.custom.CustomResources;
 import io.myriad.apiserver.custom.DefinedVersions;
-import io.myriad.apiserver.flowcontrol.ConfigurationFollower;
+import io.myriad.apiserver.flowcontrol.FlowConfigController;
 import io.myriad.apiserver.flowcontrol.DefaultObjects;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.registry.RegistryWriter;
@@ -76,15 +76,15 @@ final class PostStartHooks implements AutoCloseable {
     }
 
     private void followFlowSchemas() {
-        ServedResource schemas = catalog.state().served(ConfigurationFollower.SCHEMAS);
-        ServedResource levels = catalog.state().served(ConfigurationFollower.LEVELS);
+        ServedResource schemas = catalog.state().served(FlowConfigController.SCHEMAS);
+        ServedResource levels = catalog.state().served(FlowConfigController.LEVELS);
         if (schemas == null || levels == null) {
             return;
         }
         controllers.add(new DefaultObjects(lookup, writer)).start();
         if (options.serving().priorityAndFairness()) {
             retry.await(controllers
-                    .add(new ConfigurationFollower(flows, schemas.storage(), levels.storage(), lookup, writer, clock))
+                    .add(new FlowConfigController(flows, schemas.storage(), levels.storage(), lookup, writer, clock))
                     .start(), "flow schemas");
         }
     }

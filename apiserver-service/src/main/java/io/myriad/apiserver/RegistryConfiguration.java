@@ -16,7 +16,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
 import io.myriad.apiserver.admission.plugin.AdmissionSettings;
-import io.myriad.apiserver.admission.plugin.PluginChoice;
+import io.myriad.apiserver.admission.plugin.PluginSelection;
 import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.ExtensionReader;
@@ -85,8 +85,8 @@ final class RegistryConfiguration {
     AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks)
             throws IOException {
         ApiserverOptions.Admission given = options.admission();
-        PluginChoice plugins = new PluginChoice(given.enabled(), given.disabled(),
-                new PluginChoice.PodSettings(given.privileged(), given.notReadySeconds(), given.unreachableSeconds()),
+        PluginSelection plugins = new PluginSelection(given.enabled(), given.disabled(),
+                new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(), given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
                 random,

@@ -23,8 +23,8 @@ final class RunningParts implements AutoCloseable {
         for (AutoCloseable part : parts) {
             try {
                 part.close();
-            } catch (Exception failure) {
-                log.warn("Error during shutdown: {}", failure.toString());
+            } catch (Exception e) {
+                log.warn("Error during shutdown: {}", e.toString());
             }
         }
     }

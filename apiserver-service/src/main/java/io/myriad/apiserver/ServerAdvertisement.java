@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 import io.myriad.api.schema.Schema;
-import io.myriad.apiserver.balance.ConnectionBalance;
+import io.myriad.apiserver.balance.ConnectionBalancer;
 import io.myriad.apiserver.bootstrap.ServerEndpoints;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.registry.RegistryWriter;
@@ -25,7 +25,7 @@ final class ServerAdvertisement {
     private final ObjectLookup lookup;
     private final RegistryWriter writer;
     private final RunningParts announcements = new RunningParts();
-    private @Nullable ConnectionBalance balance;
+    private @Nullable ConnectionBalancer balance;
 
     ServerAdvertisement(ApiserverOptions options, Stores stores, ObjectLookup lookup, RegistryWriter writer) {
         this.options = options;
@@ -36,8 +36,8 @@ final class ServerAdvertisement {
 
     /** Returns a check of whether other API servers are serving. */
     BooleanSupplier join() {
-        ConnectionBalance joined = announcements
-                .add(new ConnectionBalance(store, options.store().prefix() + "/", UUID.randomUUID().toString()));
+        ConnectionBalancer joined = announcements
+                .add(new ConnectionBalancer(store, options.store().prefix() + "/", UUID.randomUUID().toString()));
         balance = joined;
         return () -> !joined.isAlone();
     }

@@ -77,9 +77,9 @@ final class ServerCertificates implements AutoCloseable {
             files.add(clients);
         }
         return following(Reloaded.every(Reloaded.INTERVAL, files, () -> {
-            List<ServerTls.Named> others = new ArrayList<>();
+            List<ServerTls.SniCertificate> others = new ArrayList<>();
             for (ApiserverOptions.NamedCertificate one : named) {
-                others.add(new ServerTls.Named(CredentialChain.read(one.certFile(), one.keyFile()), one.names()));
+                others.add(new ServerTls.SniCertificate(CredentialChain.read(one.certFile(), one.keyFile()), one.names()));
             }
             return ServerTls.from(CredentialChain.read(certificate, key), others,
                     clients == null ? List.of() : PemKeys.readCertificates(clients));

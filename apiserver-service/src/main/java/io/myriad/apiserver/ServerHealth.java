@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.http.endpoint.HealthChecks;
-import io.myriad.apiserver.http.endpoint.HealthChecks.Where;
+import io.myriad.apiserver.http.endpoint.HealthChecks.Scope;
 
 /** The lifecycle phase of the server, as reported by its health checks. */
 final class ServerHealth {
@@ -36,16 +36,16 @@ final class ServerHealth {
         names.add("informer-sync");
         names.addAll(BOOTSTRAP_HOOKS);
         names.add("shutdown");
-        HealthChecks checks = new HealthChecks(names).set("ping", Where.EVERYWHERE, () -> true)
-                .set("log", Where.EVERYWHERE, () -> true).set("etcd", Where.EVERYWHERE, storeAnswers)
-                .set("etcd-readiness", Where.ONLY_READY, storeAnswers)
-                .set("informer-sync", Where.ONLY_READY, bootstrapped::isDone)
-                .set("shutdown", Where.ONLY_READY, () -> !stopping.get());
+        HealthChecks checks = new HealthChecks(names).set("ping", Scope.EVERYWHERE, () -> true)
+                .set("log", Scope.EVERYWHERE, () -> true).set("etcd", Scope.EVERYWHERE, storeAnswers)
+                .set("etcd-readiness", Scope.ONLY_READY, storeAnswers)
+                .set("informer-sync", Scope.ONLY_READY, bootstrapped::isDone)
+                .set("shutdown", Scope.ONLY_READY, () -> !stopping.get());
         if (keysAnswer != null) {
             // A new process would not mend a plugin.
-            checks.set(KEYS, Where.NOT_LIVE, keysAnswer);
+            checks.set(KEYS, Scope.NOT_LIVE, keysAnswer);
         }
-        BOOTSTRAP_HOOKS.forEach(name -> checks.set(name, Where.EVERYWHERE, bootstrapped::isDone));
+        BOOTSTRAP_HOOKS.forEach(name -> checks.set(name, Scope.EVERYWHERE, bootstrapped::isDone));
         return checks;
     }
 

@@ -25,13 +25,13 @@ record StartupRetry(Duration limit) {
     void await(Future<?> filled, String what) {
         try {
             filled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while reading " + what, interrupted);
-        } catch (TimeoutException late) {
+            throw new IllegalStateException("interrupted while reading " + what, e);
+        } catch (TimeoutException e) {
             throw new IllegalStateException(what + " not synced within " + limit.toSeconds() + " seconds");
-        } catch (ExecutionException failure) {
-            throw new IllegalStateException("failed to read " + what, failure);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("failed to read " + what, e);
         }
     }
 
@@ -43,21 +43,21 @@ record StartupRetry(Duration limit) {
             try {
                 action.run();
                 return;
-            } catch (StatusException notYet) {
+            } catch (StatusException e) {
                 if (progress.getAsInt() > before) {
                     deadline = System.nanoTime() + limit.toNanos();
                 }
-                boolean hopeless = notYet.status().code() < 500 && notYet.status().code() != 429;
+                boolean hopeless = e.status().code() < 500 && e.status().code() != 429;
                 if (hopeless || System.nanoTime() > deadline) {
-                    throw notYet;
+                    throw e;
                 }
-                log.info("Waiting for the store: {}", notYet.getMessage());
+                log.info("Waiting for the store: {}", e.getMessage());
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while waiting for the store", interrupted);
+                throw new IllegalStateException("interrupted while waiting for the store", e);
             }
         }
     }

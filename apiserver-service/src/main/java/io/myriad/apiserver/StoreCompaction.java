@@ -12,6 +12,6 @@ import io.myriad.apiserver.cache.Storages;
 record StoreCompaction(ApiserverOptions options, Stores stores, Storages storages, InstantSource clock) {
     void start() {
         Duration interval = options.store().compactionInterval();
-        storages.compactEvery(interval, stores.main().compactor(interval, clock)::turn);
+        storages.compactEvery(interval, stores.main().compactor(interval, clock)::compactIfDue);
     }
 }

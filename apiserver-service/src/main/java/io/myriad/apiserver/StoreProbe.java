@@ -42,7 +42,7 @@ final class StoreProbe {
     private boolean isThere() {
         try {
             return store.revisions().revision() > 0;
-        } catch (StatusException unavailable) {
+        } catch (StatusException e) {
             return false;
         }
     }

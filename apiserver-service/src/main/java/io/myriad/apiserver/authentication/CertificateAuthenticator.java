@@ -21,10 +21,10 @@ public final class CertificateAuthenticator implements Authenticator {
     /** The key in the user's {@code extra} that identifies the credential. */
     public static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
 
-    private static final int MAX_REMEMBERED = 20_000;
+    private static final int MAX_CACHED = 20_000;
 
     /** Caches users by certificate, since every request on a connection presents the same one. */
-    private final Cache<X509Certificate, User> remembered = Caches.withMaximumSize(MAX_REMEMBERED);
+    private final Cache<X509Certificate, User> cache = Caches.withMaximumSize(MAX_CACHED);
 
     @Override
     public @Nullable User authenticate(Credentials credentials) {
@@ -32,13 +32,13 @@ public final class CertificateAuthenticator implements Authenticator {
             return null;
         }
         X509Certificate leaf = credentials.certificates().getFirst();
-        User known = remembered.getIfPresent(leaf);
+        User known = cache.getIfPresent(leaf);
         if (known != null) {
             return known;
         }
         User user = read(leaf);
         if (user != null) {
-            remembered.put(leaf, user);
+            cache.put(leaf, user);
         }
         return user;
     }
@@ -52,7 +52,7 @@ public final class CertificateAuthenticator implements Authenticator {
             String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(leaf.getEncoded()));
             return new User(subject.commonName(), subject.uid(), subject.organizations(),
                     Map.of(CREDENTIAL_ID, List.of("X509SHA256=" + hash)));
-        } catch (GeneralSecurityException | IllegalArgumentException unusable) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return null;
         }
     }

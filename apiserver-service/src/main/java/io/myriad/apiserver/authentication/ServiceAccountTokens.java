@@ -262,12 +262,12 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
 
     /** Returns the requested lifetime in seconds, capped at the maximum with a warning. */
     private long granted(ObjectNode spec, Consumer<String> warnings) {
-        long asked = spec.path("expirationSeconds").longValue(0);
+        long requested = spec.path("expirationSeconds").longValue(0);
         long max = lifetimes.max.toSeconds();
-        if (max == 0 || asked <= max) {
-            return asked;
+        if (max == 0 || requested <= max) {
+            return requested;
         }
-        warnings.accept("requested expiration of " + asked + " seconds shortened to " + max + " seconds");
+        warnings.accept("requested expiration of " + requested + " seconds shortened to " + max + " seconds");
         spec.put("expirationSeconds", max);
         return max;
     }

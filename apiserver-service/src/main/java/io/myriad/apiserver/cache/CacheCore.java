@@ -14,12 +14,12 @@ import io.myriad.apiserver.storage.StoredKind;
 
 /**
  * The state of one resource's cache and the only code that changes it. Except for the accessors, everything runs on
- * the writer thread of {@link Feed}; readers use the published snapshot.
+ * the writer thread of {@link StoreWatcher}; readers use the published snapshot.
  *
  * <p>Phases: EMPTY, events are dropped; LOADING, objects are being read from the store and events are buffered;
- * READY, events are applied. {@link #lost} returns to EMPTY from both.
+ * READY, events are applied. {@link #invalidate} returns to EMPTY from both.
  *
- * <p>For each batch of events {@link Feed} calls {@link #receive} for every event, then {@link #publish}, and, once
+ * <p>For each batch of events {@link StoreWatcher} calls {@link #receive} for every event, then {@link #publish}, and, once
  * it has advanced its head, {@link #wake}.
  */
 final class CacheCore {
@@ -30,7 +30,7 @@ final class CacheCore {
     private final ResourceStore store;
     private final CacheMemory memory;
     private final LongSupplier nanoTime;
-    private final Feed storeWatcher;
+    private final StoreWatcher storeWatcher;
     private final EventHistory history;
     private final Topics topics;
     private final Indexes indexes;
@@ -53,7 +53,7 @@ final class CacheCore {
      * @param storeWatcher the source of store events
      * @param nanoTime the clock
      */
-    CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, Feed storeWatcher,
+    CacheCore(ResourceStore store, @Nullable String watchField, CacheLimits limits, StoreWatcher storeWatcher,
             LongSupplier nanoTime) {
         this.store = store;
         this.nanoTime = nanoTime;
@@ -75,7 +75,7 @@ final class CacheCore {
         return storeWatcher.head();
     }
 
-    Feed storeWatcher() {
+    StoreWatcher storeWatcher() {
         return storeWatcher;
     }
 
@@ -179,7 +179,7 @@ final class CacheCore {
     }
 
     /** Invalidates the cache after events were missed. Reads are not served until it has been reinitialized. */
-    void lost() {
+    void invalidate() {
         phase = Phase.EMPTY;
         clearBuffer();
         inBatch = false;
@@ -192,7 +192,7 @@ final class CacheCore {
 
     /** Terminates all watches and stops serving reads. */
     void close() {
-        lost();
+        invalidate();
         history.clear(state.revision());
         count(-objectBytes);
         CacheState last = state;
@@ -221,7 +221,7 @@ final class CacheCore {
     }
 
     private void apply(Change change) {
-        StoredKind.Place place = store.kind().place(change.key());
+        StoredKind.NamespacedName place = store.kind().parseKey(change.key());
         if (place == null) {
             return;
         }

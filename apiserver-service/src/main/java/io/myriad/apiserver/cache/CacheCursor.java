@@ -77,7 +77,7 @@ final class CacheCursor implements WatchCursor {
      * @param objects the objects of the snapshot that match the selector
      * @param endBookmark whether a bookmark marks the end of the initial events
      */
-    void sendFirst(Iterator<CachedObject> objects, boolean endBookmark) {
+    void setInitialEvents(Iterator<CachedObject> objects, boolean endBookmark) {
         initial = objects;
         initialEndDue = endBookmark;
     }

@@ -89,22 +89,22 @@ final class CacheMemory {
     }
 
     /**
-     * Reserves memory for an object that is about to be created, until {@link #arrived} is called.
+     * Reserves memory for an object that is about to be created, until {@link #release} is called.
      *
      * @return the number of bytes reserved
      * @throws io.myriad.api.StatusException 507 if the limit would be exceeded
      */
-    long admit(byte[] stored) {
-        return admit(stored.length + (long) OBJECT_BYTES);
+    long reserve(byte[] stored) {
+        return reserve(stored.length + (long) OBJECT_BYTES);
     }
 
     /** Reserves memory for the growth of an object that is about to be updated. */
-    long admit(CachedObject replaced, byte[] stored) {
+    long reserve(CachedObject replaced, byte[] stored) {
         long growth = (long) stored.length - replaced.bytes().length;
-        return growth <= FREE_GROWTH_BYTES ? 0 : admit(growth);
+        return growth <= FREE_GROWTH_BYTES ? 0 : reserve(growth);
     }
 
-    private long admit(long bytes) {
+    private long reserve(long bytes) {
         long used = objects.get() + reserved.addAndGet(bytes);
         if (used <= objectLimit) {
             return bytes;
@@ -122,7 +122,7 @@ final class CacheMemory {
     }
 
     /** Releases a reservation after the write has completed or failed. */
-    void arrived(long admitted) {
+    void release(long admitted) {
         reserved.addAndGet(-admitted);
     }
 }

@@ -25,7 +25,7 @@ import io.myriad.apiserver.storage.StoredKind;
  * that cannot be decoded are counted, logged and skipped.
  */
 final class ResourceStore {
-    private static final Logger LOG = LoggerFactory.getLogger(ResourceStore.class);
+    private static final Logger log = LoggerFactory.getLogger(ResourceStore.class);
     /** The maximum number of interned namespace strings; the table is cleared when it is full. */
     private static final int MAX_SHARED_NAMESPACES = 1 << 16;
 
@@ -60,7 +60,7 @@ final class ResourceStore {
     /** Returns the current version of an object, or null. Linearizable. */
     @Nullable
     CachedObject get(String namespace, String name) {
-        if (!isPlace(namespace, name)) {
+        if (!isValidKey(namespace, name)) {
             return null;
         }
         KeyValueStore.KeyValue item = metrics.request("get", () -> store.get(kind.key(namespace, name)));
@@ -70,7 +70,7 @@ final class ResourceStore {
     /** Creates an object. Returns null if it already exists. */
     @Nullable
     CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
-        if (!isPlace(namespace, name)) {
+        if (!isValidKey(namespace, name)) {
             throw new StatusException(Status.badRequest("invalid object name: " + name));
         }
         byte[] value = envelope(stored);
@@ -104,7 +104,7 @@ final class ResourceStore {
 
     /** Deletes the value at an object's key if it is corrupt. */
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun) {
-        if (!isPlace(namespace, name)) {
+        if (!isValidKey(namespace, name)) {
             return KeyValueStore.Removal.MISSING;
         }
         return metrics.request("delete", () -> store.removeUnreadable(kind.key(namespace, name),
@@ -116,8 +116,8 @@ final class ResourceStore {
     }
 
     /** Whether the namespace and name survive a round trip through their storage key. */
-    private boolean isPlace(String namespace, String name) {
-        return new StoredKind.Place(namespace, name).equals(kind.place(kind.key(namespace, name)));
+    private boolean isValidKey(String namespace, String name) {
+        return new StoredKind.NamespacedName(namespace, name).equals(kind.parseKey(kind.key(namespace, name)));
     }
 
     private byte[] envelope(byte[] stored) {
@@ -140,7 +140,7 @@ final class ResourceStore {
         List<CachedObject> objects = new ArrayList<>(page.items().size());
         String next = "";
         for (KeyValueStore.KeyValue item : page.items()) {
-            StoredKind.Place place = kind.place(item.key());
+            StoredKind.NamespacedName place = kind.parseKey(item.key());
             CachedObject object = place == null
                     ? null
                     : object(place.namespace(), place.name(), item.value(), item.revision());
@@ -156,7 +156,7 @@ final class ResourceStore {
         KeyValueStore.Page page = metrics.request("list", () -> {
             try {
                 return store.range(start, end, revision, limit);
-            } catch (CompactedException compacted) {
+            } catch (CompactedException e) {
                 return null;
             }
         });
@@ -193,10 +193,10 @@ final class ResourceStore {
             }
             return new CachedObject(shared(namespace), name,
                     indexer.withResourceVersion(value, offset, length, revision), revision);
-        } catch (RuntimeException | StackOverflowError malformed) {
+        } catch (RuntimeException | StackOverflowError e) {
             metrics.decodeErrors.increment();
-            LOG.warn("Skipping {} at revision {}, failed to decode it as {}: {}", kind.key(namespace, name), revision,
-                    kind.kind(), malformed.getMessage());
+            log.warn("Skipping {} at revision {}, failed to decode it as {}: {}", kind.key(namespace, name), revision,
+                    kind.kind(), e.getMessage());
             return null;
         }
     }

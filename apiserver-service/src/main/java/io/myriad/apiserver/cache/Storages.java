@@ -41,20 +41,20 @@ import io.myriad.apiserver.storage.StoredKind;
  * cache is initialized on first use or by {@link #warm}.
  *
  * <p>Resources can be moved to other stores with {@code --etcd-servers-overrides}. Each store has its own revisions
- * and its own {@link Feed}. Thread-safe.
+ * and its own {@link StoreWatcher}. Thread-safe.
  */
 public final class Storages implements AutoCloseable {
     /** The field by which watches are indexed (upstream's trigger index): each kubelet watches the pods of one node. */
     private static final String WATCH_FIELD = "spec.nodeName";
     /** The delay after a failed compaction, and before the first one, so that caches can load their history first. */
     private static final Duration COMPACTION_PAUSE = Duration.ofMinutes(1);
-    private static final Logger LOG = LoggerFactory.getLogger(Storages.class);
+    private static final Logger log = LoggerFactory.getLogger(Storages.class);
 
     private final Schema schema;
     private final StorageKeys keys;
-    private final Feed mainFeed;
+    private final StoreWatcher mainWatcher;
     private final KeyValueStore mainStore;
-    private final Map<String, Feed> overrides;
+    private final Map<String, StoreWatcher> overrides;
     private final Map<String, KeyValueStore> overrideStores;
     private final Function<GroupVersionKind, Map<String, List<String>>> selectableFields;
     private final MeterRegistry metrics;
@@ -93,16 +93,16 @@ public final class Storages implements AutoCloseable {
         this.limits = limits;
         this.memory = new CacheMemory(limits.objectBytes(), limits.historyBytes(), limits.loadBytes());
         memory.register(metrics);
-        this.mainFeed = new Feed(store, keys.root(), memory);
+        this.mainWatcher = new StoreWatcher(store, keys.root(), memory);
         this.overrides = overrides.entrySet().stream().collect(
                 Collectors.toUnmodifiableMap(Map.Entry::getKey,
-                        override -> new Feed(override.getValue(), keys.root(), memory)));
+                        override -> new StoreWatcher(override.getValue(), keys.root(), memory)));
     }
 
     /** Starts watching the stores. Requests that need a cache wait until then. */
     public void start() {
-        mainFeed.start();
-        overrides.values().forEach(Feed::start);
+        mainWatcher.start();
+        overrides.values().forEach(StoreWatcher::start);
     }
 
     /**
@@ -162,61 +162,61 @@ public final class Storages implements AutoCloseable {
         KeyValueStore store = overrideStores.getOrDefault(resource.groupResource(), mainStore);
         CacheMetrics measured = new CacheMetrics(metrics, resource.group(), resource.resource());
         return new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
-                feed(resource.groupResource()), watchField,
-                Filling.of(resource.groupResource()), limits, historyClock);
+                storeWatcher(resource.groupResource()), watchField,
+                InitializationPolicy.of(resource.groupResource()), limits, historyClock);
     }
 
-    private Feed feed(String groupResource) {
-        return overrides.getOrDefault(groupResource, mainFeed);
+    private StoreWatcher storeWatcher(String groupResource) {
+        return overrides.getOrDefault(groupResource, mainWatcher);
     }
 
     /**
      * Initializes the caches of all built-in resources except events, and waits for those of the main store. Caches
      * that are not ready when this method returns continue in the background.
      *
-     * @param patience the length of each wait
-     * @param affordable whether to wait again; only consulted if the caches made progress during the last wait
+     * @param timeout the length of each wait
+     * @param keepWaiting whether to wait again; only consulted if the caches made progress during the last wait
      */
-    public void warm(Duration patience, BooleanSupplier affordable) {
-        warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), patience, affordable);
+    public void warm(Duration timeout, BooleanSupplier keepWaiting) {
+        warm(byPrefix.values().stream().filter(cache -> !cache.isDeferred()).toList(), timeout, keepWaiting);
     }
 
     /** Initializes the cache of one resource and waits for it up to the timeout. */
-    public void warm(Resource resource, Duration patience) {
-        warm(List.of(cache(resource)), patience, () -> false);
+    public void warm(Resource resource, Duration timeout) {
+        warm(List.of(cache(resource)), timeout, () -> false);
     }
 
-    private void warm(List<WatchCache> caches, Duration patience, BooleanSupplier affordable) {
+    private void warm(List<WatchCache> caches, Duration timeout, BooleanSupplier keepWaiting) {
         caches.forEach(WatchCache::start);
-        List<WatchCache> awaited = caches.stream().filter(cache -> cache.feed() == mainFeed).toList();
+        List<WatchCache> awaited = caches.stream().filter(cache -> cache.storeWatcher() == mainWatcher).toList();
         CompletableFuture<Void> filled = CompletableFuture
                 .allOf(awaited.stream().map(WatchCache::start).toArray(CompletableFuture[]::new));
         long start = System.nanoTime();
         long before = 0;
-        while (!completes(filled, patience)) {
+        while (!completes(filled, timeout)) {
             long read = awaited.stream().mapToLong(WatchCache::progress).sum();
-            if (read == before || !affordable.getAsBoolean()) {
-                LOG.warn("Not all watch caches are initialized after {} ms, serving without them", millisSince(start));
+            if (read == before || !keepWaiting.getAsBoolean()) {
+                log.warn("Not all watch caches are initialized after {} ms, serving without them", millisSince(start));
                 return;
             }
-            LOG.info("Still initializing watch caches, {} objects read", read);
+            log.info("Still initializing watch caches, {} objects read", read);
             before = read;
         }
-        LOG.info("Initialized {} watch caches in {} ms", awaited.size(), millisSince(start));
+        log.info("Initialized {} watch caches in {} ms", awaited.size(), millisSince(start));
     }
 
-    private boolean completes(CompletableFuture<Void> filled, Duration patience) {
+    private boolean completes(CompletableFuture<Void> filled, Duration timeout) {
         historyClock.pause();
         try {
-            filled.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            filled.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
-        } catch (TimeoutException late) {
+        } catch (TimeoutException e) {
             return false;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while initializing watch caches", interrupted);
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
+            throw new IllegalStateException("interrupted while initializing watch caches", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
         } finally {
             historyClock.resume();
         }
@@ -229,26 +229,26 @@ public final class Storages implements AutoCloseable {
     /**
      * Compacts the main store periodically, coordinated with the other API servers. An interval of 0 disables it.
      *
-     * @param turns runs one compaction attempt, see {@link Compactor#turn}
+     * @param turns runs one compaction attempt, see {@link Compactor#compactIfDue}
      */
-    public void compactEvery(Duration interval, Supplier<Compactor.Turn> turns) {
+    public void compactEvery(Duration interval, Supplier<Compactor.Round> turns) {
         if (interval.isPositive()) {
             Duration pause = interval.compareTo(COMPACTION_PAUSE) < 0 ? interval : COMPACTION_PAUSE;
             compactAfter(pause, turns, pause);
         }
     }
 
-    private void compactAfter(Duration delay, Supplier<Compactor.Turn> turns, Duration pause) {
+    private void compactAfter(Duration delay, Supplier<Compactor.Round> turns, Duration pause) {
         timer.schedule(() -> {
             Duration next = pause;
             try {
-                Compactor.Turn turn = turns.get();
-                mainFeed.compacted(turn.compactedRevision());
+                Compactor.Round turn = turns.get();
+                mainWatcher.compacted(turn.compactedRevision());
                 next = turn.untilNext();
-            } catch (StatusException failure) {
-                LOG.warn("Failed to compact the store, retrying in {} ms: {}", pause.toMillis(), failure.getMessage());
-            } catch (RuntimeException | Error failure) {
-                LOG.error("Failed to compact the store, retrying in {} ms", pause.toMillis(), failure);
+            } catch (StatusException e) {
+                log.warn("Failed to compact the store, retrying in {} ms: {}", pause.toMillis(), e.getMessage());
+            } catch (RuntimeException | Error e) {
+                log.error("Failed to compact the store, retrying in {} ms", pause.toMillis(), e);
             }
             compactAfter(next, turns, pause);
         }, delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -266,7 +266,7 @@ public final class Storages implements AutoCloseable {
     public void close() {
         timer.shutdownNow();
         byPrefix.values().forEach(WatchCache::close);
-        mainFeed.close();
-        overrides.values().forEach(Feed::close);
+        mainWatcher.close();
+        overrides.values().forEach(StoreWatcher::close);
     }
 }

@@ -29,13 +29,13 @@ import io.myriad.apiserver.storage.WatchCursor;
 /**
  * The watch cache of one resource: reads are served from memory, writes go to the store.
  *
- * <p>A linearizable read asks the store for its current revision, waits until {@link Feed} has delivered all events
+ * <p>A linearizable read asks the store for its current revision, waits until {@link StoreWatcher} has delivered all events
  * up to it, and reads the latest snapshot. A read therefore sees every write that completed before it began. The
  * cache is initialized on first use. Until then, and while it is being reinitialized, requests wait for a limited
  * time; single objects and first pages are read from the store, other requests are answered with 429.
  */
-final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(WatchCache.class);
+final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(WatchCache.class);
     private static final Backoff RELOAD_BACKOFF = new Backoff(50, 5_000);
     private static final int RETRY_AFTER_SECONDS = 1;
     /** The maximum number of attempts of a read that is interrupted by a reinitialization or a compaction. */
@@ -50,19 +50,19 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     private final String groupResource;
     private final ResourceStore store;
-    private final Feed feed;
+    private final StoreWatcher storeWatcher;
     private final CacheCore core;
     private final CacheLimits limits;
     private final CacheMetrics metrics;
     private final ListReader lists;
     private final CacheLoader loader;
-    private final Filling filling;
+    private final InitializationPolicy policy;
     private final AtomicBoolean deferred = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
-    private volatile CompletableFuture<Void> filled = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> initialized = new CompletableFuture<>();
     private volatile @Nullable StatusException lastFailure;
     /** Whether a write has already timed out waiting for the cache to initialize. */
-    private volatile boolean slowToFill;
+    private volatile boolean slowToInitialize;
     private volatile boolean closed;
 
     /**
@@ -70,17 +70,17 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
      *
      * @param groupResource the name used in errors, such as {@code deployments.apps}
      * @param watchField the selectable field by which watches are indexed, or null
-     * @param filling when the cache is initialized and how much history it loads
+     * @param policy when the cache is initialized and how much history it loads
      */
-    WatchCache(String groupResource, ResourceStore store, Feed feed, @Nullable String watchField, Filling filling,
+    WatchCache(String groupResource, ResourceStore store, StoreWatcher storeWatcher, @Nullable String watchField, InitializationPolicy policy,
             CacheLimits limits, LongSupplier nanoTime) {
         this.groupResource = groupResource;
-        this.filling = filling;
+        this.policy = policy;
         this.store = store;
-        this.feed = feed;
+        this.storeWatcher = storeWatcher;
         this.limits = limits;
         this.metrics = store.metrics();
-        this.core = new CacheCore(store, watchField, limits, feed, nanoTime);
+        this.core = new CacheCore(store, watchField, limits, storeWatcher, nanoTime);
         this.lists = new ListReader(store, core);
         this.loader = new CacheLoader(store);
         metrics.gauge("apiserver_watch_cache_capacity", this, cache -> cache.core.history().capacity());
@@ -104,10 +104,10 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     /** Starts initializing the cache in the background. The future completes when the cache is ready. */
     CompletableFuture<Void> start() {
         if (!closed && started.compareAndSet(false, true)) {
-            feed.add(this);
-            Thread.ofVirtual().name("fill-" + groupResource).start(this::fill);
+            storeWatcher.add(this);
+            Thread.ofVirtual().name("fill-" + groupResource).start(this::initialize);
         }
-        return filled;
+        return initialized;
     }
 
     /** Returns a counter that increases while initialization makes progress. */
@@ -117,73 +117,73 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     /** Whether initialization is deferred unless a list or watch needs the cache. */
     boolean isDeferred() {
-        return filling.deferral().isPositive();
+        return policy.deferral().isPositive();
     }
 
     /** Triggers initialization, immediately or deferred, on behalf of a request for a single object. */
-    private void startForOne() {
+    private void startForSingleObject() {
         if (!isDeferred()) {
             start();
         } else if (deferred.compareAndSet(false, true)) {
             CompletableFuture
-                    .delayedExecutor(filling.deferral().toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .delayedExecutor(policy.deferral().toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(this::start);
         }
     }
 
-    Feed feed() {
-        return feed;
+    StoreWatcher storeWatcher() {
+        return storeWatcher;
     }
 
     @Override
-    public void lost() {
-        if (filled.isDone()) {
-            filled = new CompletableFuture<>();
-            Thread.ofVirtual().name("fill-" + groupResource).start(this::fill);
+    public void eventsLost() {
+        if (initialized.isDone()) {
+            initialized = new CompletableFuture<>();
+            Thread.ofVirtual().name("fill-" + groupResource).start(this::initialize);
         }
     }
 
-    private void fill() {
+    private void initialize() {
         long waitMillis = RELOAD_BACKOFF.initialMillis();
         long start = System.nanoTime();
         while (!closed) {
             try {
-                feed.live().get();
-                if (tryFill()) {
+                storeWatcher.live().get();
+                if (tryInitialize()) {
                     lastFailure = null;
                     metrics.initializations.increment();
                     metrics.initialization.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
                     return;
                 }
-            } catch (StatusException failure) {
-                lastFailure = failure;
+            } catch (StatusException e) {
+                lastFailure = e;
                 metrics.initializationErrors.increment();
-                LOG.warn("Failed to initialize the watch cache for {}, retrying in {} ms: {}", groupResource,
+                log.warn("Failed to initialize the watch cache for {}, retrying in {} ms: {}", groupResource,
                         waitMillis,
-                        failure.getMessage());
-            } catch (CompactedException compacted) {
-                LOG.warn("The store was compacted while the watch cache for {} was initializing, retrying",
+                        e.getMessage());
+            } catch (CompactedException e) {
+                log.warn("The store was compacted while the watch cache for {} was initializing, retrying",
                         groupResource);
-            } catch (InterruptedException | ExecutionException interrupted) {
+            } catch (InterruptedException | ExecutionException e) {
                 return;
-            } catch (RuntimeException | Error broken) {
+            } catch (RuntimeException | Error e) {
                 metrics.initializationErrors.increment();
-                LOG.error("Failed to initialize the watch cache for {}, retrying in {} ms", groupResource, waitMillis,
-                        broken);
+                log.error("Failed to initialize the watch cache for {}, retrying in {} ms", groupResource, waitMillis,
+                        e);
             }
             try {
                 Thread.sleep(waitMillis);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 return;
             }
             waitMillis = RELOAD_BACKOFF.nextMillis(waitMillis);
         }
     }
 
-    private boolean tryFill() throws CompactedException, InterruptedException, ExecutionException {
+    private boolean tryInitialize() throws CompactedException, InterruptedException, ExecutionException {
         boolean live = onWriter(() -> {
             // The store watch may have lost events since it was live. No events are buffered until it is live again.
-            if (!feed.live().isDone()) {
+            if (!storeWatcher.live().isDone()) {
                 return false;
             }
             core.startLoading();
@@ -194,13 +194,13 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         }
         // Load past events only on the first initialization: after lost events the store's history may have diverged.
         CacheLoader.Loaded loaded = core.state().epoch() == 0
-                ? loader.loadWithPast(Math.min(filling.pastRevisions(), limits.historyMax()), feed.memory())
+                ? loader.loadWithPast(Math.min(policy.pastRevisions(), limits.historyMax()), storeWatcher.memory())
                 : loader.load(core.state().tree());
         return onWriter(() -> {
-            boolean installed = core.install(loaded, feed.head());
+            boolean installed = core.install(loaded, storeWatcher.head());
             if (installed) {
-                slowToFill = false;
-                filled.complete(null);
+                slowToInitialize = false;
+                initialized.complete(null);
             }
             return installed;
         });
@@ -208,11 +208,11 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     private boolean onWriter(Supplier<Boolean> task) throws InterruptedException, ExecutionException {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        feed.writer().execute(() -> {
+        storeWatcher.writer().execute(() -> {
             try {
                 done.complete(task.get());
-            } catch (RuntimeException | Error failure) {
-                done.completeExceptionally(failure);
+            } catch (RuntimeException | Error e) {
+                done.completeExceptionally(e);
             }
         });
         return done.get();
@@ -224,32 +224,32 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     }
 
     /** Waits until the cache is initialized; throws 429 or 503 on timeout. */
-    private void awaitFilled() {
-        if (!feed.live().isDone()) {
-            feed.currentRevision(); // fails fast if the store is known to be unavailable
+    private void awaitInitialized() {
+        if (!storeWatcher.live().isDone()) {
+            storeWatcher.currentRevision(); // fails fast if the store is known to be unavailable
         }
         try {
             start().get(limits.initializationMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException timeout) {
+        } catch (TimeoutException e) {
             StatusException failure = lastFailure;
             throw failure != null ? failure : StorageStatus.notReady(groupResource, RETRY_AFTER_SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StorageStatus.unavailable("interrupted");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
         }
     }
 
     /** Returns the latest snapshot without contacting the store. */
     View any() {
         for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
-            long head = feed.head();
+            long head = storeWatcher.head();
             CacheState state = core.state();
             if (state.ready()) {
                 return new View(state, Math.max(head, state.revision()));
             }
-            awaitFilled();
+            awaitInitialized();
         }
         throw StorageStatus.notReady(groupResource, RETRY_AFTER_SECONDS);
     }
@@ -261,7 +261,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
             return view;
         }
         long start = System.nanoTime();
-        boolean reached = feed.await(revision, limits.freshMillis());
+        boolean reached = storeWatcher.await(revision, limits.freshMillis());
         metrics.readWait.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
         view = any();
         if (!reached && view.revision() < revision) {
@@ -273,7 +273,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     /** Returns a snapshot that includes every write completed before this call (a consistent read). */
     View consistent() {
         if (!core.state().ready()) {
-            awaitFilled();
+            awaitInitialized();
         }
         boolean success = false;
         try {
@@ -293,7 +293,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     public @Nullable CachedObject get(String namespace, String name, String resourceVersion) {
         long requested = StorageStatus.parseResourceVersion(resourceVersion);
         if (!core.state().ready()) {
-            startForOne();
+            startForSingleObject();
             if (requested == 0) {
                 return store.get(namespace, name);
             }
@@ -331,7 +331,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
      */
     private ListResult exact(SelectionFilter filter, String prefix, String start, long limit, long revision) {
         View latest = atLeast(revision);
-        if (revision < feed.compactedRevision()) {
+        if (revision < storeWatcher.compactedRevision()) {
             throw tooOld(revision, start);
         }
         if (revision >= latest.state().revision()) {
@@ -346,7 +346,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     private ListResult fromStore(SelectionFilter filter, String prefix, String start, long limit, long revision) {
         try {
             return lists.fromStore(filter, prefix, start, limit, revision);
-        } catch (CompactedException compacted) {
+        } catch (CompactedException e) {
             throw tooOld(revision, start);
         }
     }
@@ -356,8 +356,8 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
             try {
                 return lists.fromStore(filter, prefix, "", limit, 0);
-            } catch (CompactedException compacted) {
-                LOG.debug("{}: the revision of a list was compacted while it was read", groupResource);
+            } catch (CompactedException e) {
+                log.debug("{}: the revision of a list was compacted while it was read", groupResource);
             }
         }
         throw StorageStatus.notReady(groupResource, RETRY_AFTER_SECONDS);
@@ -383,13 +383,13 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
                 startFromHistory(cursor, requested);
             }
             return cursor;
-        } catch (StatusException failure) {
-            if (failure.status().code() == StatusReason.TIMEOUT.code()) {
-                cursor.fail(failure.status());
+        } catch (StatusException e) {
+            if (e.status().code() == StatusReason.TIMEOUT.code()) {
+                cursor.fail(e.status());
                 return cursor;
             }
             cursor.close();
-            throw failure;
+            throw e;
         }
     }
 
@@ -399,7 +399,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
         if (sendState) {
             List<CachedObject> objects = lists.select(view.state(), filter);
             metrics.initEvents.increment(objects.size());
-            cursor.sendFirst(objects.iterator(), query.sendInitialEvents() != null && query.bookmarks());
+            cursor.setInitialEvents(objects.iterator(), query.sendInitialEvents() != null && query.bookmarks());
         }
     }
 
@@ -420,15 +420,15 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
      */
     private void beforeWrite() {
         if (!core.state().ready()) {
-            startForOne();
-            if (isDeferred() || slowToFill) {
+            startForSingleObject();
+            if (isDeferred() || slowToInitialize) {
                 return;
             }
             try {
-                awaitFilled();
-            } catch (StatusException notYet) {
-                slowToFill = true;
-                LOG.debug("{}: writing without the cache: {}", groupResource, notYet.getMessage());
+                awaitInitialized();
+            } catch (StatusException e) {
+                slowToInitialize = true;
+                log.debug("{}: writing without the cache: {}", groupResource, e.getMessage());
             }
         }
     }
@@ -436,7 +436,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     @Override
     public CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
         beforeWrite();
-        long admitted = feed.memory().admit(stored);
+        long admitted = storeWatcher.memory().reserve(stored);
         try {
             CachedObject created = store.create(namespace, name, stored, ttlSeconds);
             if (created == null) {
@@ -444,18 +444,18 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
             }
             return created;
         } finally {
-            feed.memory().arrived(admitted);
+            storeWatcher.memory().release(admitted);
         }
     }
 
     @Override
     public @Nullable CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
         beforeWrite();
-        long admitted = feed.memory().admit(expected, stored);
+        long admitted = storeWatcher.memory().reserve(expected, stored);
         try {
             return store.replace(expected, stored, ttlSeconds);
         } finally {
-            feed.memory().arrived(admitted);
+            storeWatcher.memory().release(admitted);
         }
     }
 
@@ -478,7 +478,7 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
 
     @Override
     public long currentResourceVersion() {
-        return metrics.request("getCurrentRevision", feed::currentRevision);
+        return metrics.request("getCurrentRevision", storeWatcher::currentRevision);
     }
 
     @Override
@@ -493,9 +493,9 @@ final class WatchCache implements ObjectStorage, Feed.Target, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        filled.complete(null); // releases requests that are waiting for initialization
+        initialized.complete(null); // releases requests that are waiting for initialization
         metrics.close();
-        feed.remove(this);
-        feed.writer().execute(core::close);
+        storeWatcher.remove(this);
+        storeWatcher.writer().execute(core::close);
     }
 }

@@ -89,9 +89,9 @@ public final class ServiceAddresses {
     }
 
     private InetSocketAddress real(InetSocketAddress address) throws IOException {
-        String why = address.getAddress() == null ? null : simulated.explanation(address.getAddress());
-        if (why != null) {
-            throw new IOException(why);
+        String reason = address.getAddress() == null ? null : simulated.explanation(address.getAddress());
+        if (reason != null) {
+            throw new IOException(reason);
         }
         return address;
     }

@@ -18,10 +18,10 @@ final class ConversionReview {
     private static final String GROUP = "apiextensions.k8s.io/";
 
     /** An invalid webhook response. The message is appended to "conversion webhook for KIND". */
-    static final class Unusable extends IOException {
+    static final class InvalidResponseException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Unusable(String message) {
+        InvalidResponseException(String message) {
             super(message);
         }
     }
@@ -55,39 +55,39 @@ final class ConversionReview {
      * @param version the version of the ConversionReview that was sent
      * @param sent the object that was sent
      * @param desired the requested kind and version
-     * @throws Unusable if it is not a valid response to the request
+     * @throws InvalidResponseException if it is not a valid response to the request
      */
     static ObjectNode answer(byte[] body, String version, String uid, ObjectNode sent, GroupVersionKind desired)
-            throws Unusable {
+            throws InvalidResponseException {
         JsonNode review;
         try {
             review = JsonMapper.shared().readTree(body);
         } catch (JacksonException e) {
-            throw new Unusable("failed: invalid response: " + e.getOriginalMessage());
+            throw new InvalidResponseException("failed: invalid response: " + e.getOriginalMessage());
         }
         if (!review.path("apiVersion").asString("").equals(GROUP + version)
                 || !review.path("kind").asString("").equals("ConversionReview")) {
-            throw new Unusable("failed: expected webhook response of " + GROUP + version
+            throw new InvalidResponseException("failed: expected webhook response of " + GROUP + version
                     + ", Kind=ConversionReview, got " + kind(review));
         }
         JsonNode response = review.path("response");
         if (!response.isObject()) {
-            throw new Unusable("failed: no response provided");
+            throw new InvalidResponseException("failed: no response provided");
         }
         if (!response.path("uid").asString("").equals(uid)) {
-            throw new Unusable("failed: expected response.uid=\"" + uid + "\", got \""
+            throw new InvalidResponseException("failed: expected response.uid=\"" + uid + "\", got \""
                     + response.path("uid").asString("") + "\"");
         }
         JsonNode result = response.path("result");
         if (!result.path("status").asString("").equals("Success")) {
             String message = result.path("message").asString("");
-            throw new Unusable("failed: " + (message.isEmpty()
+            throw new InvalidResponseException("failed: " + (message.isEmpty()
                     ? "response.result.status was '" + result.path("status").asString("") + "', not 'Success'"
                     : message));
         }
         JsonNode objects = response.path("convertedObjects");
         if (objects.size() != 1) {
-            throw new Unusable("returned " + objects.size() + " objects, expected 1");
+            throw new InvalidResponseException("returned " + objects.size() + " objects, expected 1");
         }
         return checked(sent, objects.get(0), desired);
     }
@@ -97,38 +97,38 @@ final class ConversionReview {
         return object.path("apiVersion").asString("") + ", Kind=" + object.path("kind").asString("");
     }
 
-    private static ObjectNode checked(ObjectNode sent, JsonNode answered, GroupVersionKind desired) throws Unusable {
+    private static ObjectNode checked(ObjectNode sent, JsonNode answered, GroupVersionKind desired) throws InvalidResponseException {
         String invalid = "returned invalid object at index 0: ";
         if (!answered.path("apiVersion").asString("").equals(desired.apiVersion())) {
-            throw new Unusable(invalid + "invalid groupVersion (expected " + desired.apiVersion() + ", received "
+            throw new InvalidResponseException(invalid + "invalid groupVersion (expected " + desired.apiVersion() + ", received "
                     + answered.path("apiVersion").asString("") + ")");
         }
         if (!answered.path("kind").asString("").equals(desired.kind())) {
-            throw new Unusable(invalid + "invalid kind (expected " + desired.kind() + ", received "
+            throw new InvalidResponseException(invalid + "invalid kind (expected " + desired.kind() + ", received "
                     + answered.path("kind").asString("") + ")");
         }
         same(sent, answered, "name", "name");
         same(sent, answered, "namespace", "namespace");
         same(sent, answered, "uid", "UID");
         if (!(answered instanceof ObjectNode object) || !(object.path("metadata") instanceof ObjectNode metadata)) {
-            throw new Unusable("returned invalid metadata: missing metadata in converted object");
+            throw new InvalidResponseException("returned invalid metadata: missing metadata in converted object");
         }
         object.set("metadata", metadata(sent, metadata));
         return object;
     }
 
-    private static void same(ObjectNode sent, JsonNode answered, String field, String name) throws Unusable {
+    private static void same(ObjectNode sent, JsonNode answered, String field, String name) throws InvalidResponseException {
         String before = sent.path("metadata").path(field).asString("");
         String after = answered.path("metadata").path(field).asString("");
         if (!before.equals(after)) {
-            throw new Unusable("returned invalid object: must have the same " + name + ": " + before + " != " + after);
+            throw new InvalidResponseException("returned invalid object: must have the same " + name + ": " + before + " != " + after);
         }
     }
 
     /**
      * Takes the labels and annotations from the converted object; other metadata changes by the webhook are ignored.
      */
-    private static ObjectNode metadata(ObjectNode sent, ObjectNode answered) throws Unusable {
+    private static ObjectNode metadata(ObjectNode sent, ObjectNode answered) throws InvalidResponseException {
         ObjectNode metadata = sent.path("metadata") instanceof ObjectNode before
                 ? before.deepCopy()
                 : JsonNodeFactory.instance.objectNode();
@@ -143,14 +143,14 @@ final class ConversionReview {
         return metadata;
     }
 
-    private static Map<String, String> texts(JsonNode map, String field) throws Unusable {
+    private static Map<String, String> texts(JsonNode map, String field) throws InvalidResponseException {
         Map<String, String> texts = new TreeMap<>();
         if (map.isMissingNode() || map.isNull()) {
             return texts;
         }
         boolean valid = map.isObject() && map.valueStream().allMatch(JsonNode::isString);
         if (!valid) {
-            throw new Unusable("returned invalid metadata: invalid metadata." + field
+            throw new InvalidResponseException("returned invalid metadata: invalid metadata." + field
                     + ": it must be a map of strings");
         }
         map.forEachEntry((key, value) -> texts.put(key, value.stringValue("")));

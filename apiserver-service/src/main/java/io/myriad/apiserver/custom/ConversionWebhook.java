@@ -30,18 +30,18 @@ public final class ConversionWebhook {
     /** The same timeout as upstream. */
     private static final int TIMEOUT_SECONDS = 30;
     /** The maximum number of cached conversion results per CRD. */
-    static final int MAX_KEPT = 4096;
+    static final int MAX_CACHED = 4096;
 
     /** The dependencies shared by all conversion webhooks. */
     public record Dependencies(WebhookClient client, RandomGenerator random, MeterRegistry meters) {}
 
-    private record Read(String uid, String resourceVersion, String apiVersion) {}
+    private record CacheKey(String uid, String resourceVersion, String apiVersion) {}
 
     private final Dependencies dependencies;
     private final String definition;
     private final Endpoint endpoint;
     private final String reviewVersion;
-    private final Cache<Read, ObjectNode> kept = Caches.withMaximumSize(MAX_KEPT);
+    private final Cache<CacheKey, ObjectNode> cache = Caches.withMaximumSize(MAX_CACHED);
 
     /** @param conversion the CRD's {@code spec.conversion}, in {@code apiextensions.k8s.io/v1} */
     ConversionWebhook(String definition, JsonNode conversion, Dependencies dependencies) {
@@ -59,13 +59,13 @@ public final class ConversionWebhook {
      * @throws StatusException if the webhook call fails or its response is invalid
      */
     ObjectNode convert(ObjectNode object, GroupVersionKind to) {
-        return ask(object, to);
+        return call(object, to);
     }
 
     /** Like {@link #convert}, for an object from the store. The result is cached by UID and resource version. */
     ObjectNode read(ObjectNode object, GroupVersionKind to) {
         JsonNode metadata = object.path("metadata");
-        Read read = new Read(metadata.path("uid").asString(""), metadata.path("resourceVersion").asString(""),
+        CacheKey read = new CacheKey(metadata.path("uid").asString(""), metadata.path("resourceVersion").asString(""),
                 to.apiVersion());
         // An object that was just written may not have its resource version yet.
         boolean versioned = !read.uid.isEmpty() && !read.resourceVersion.isEmpty()
@@ -75,28 +75,28 @@ public final class ConversionWebhook {
             return known;
         }
         if (!versioned) {
-            return ask(object, to);
+            return call(object, to);
         }
         ObjectNode converted;
         try {
-            converted = ask(object, to);
-        } catch (StatusException failure) {
-            throw undecodable(metadata, read.resourceVersion, failure.status().message());
+            converted = call(object, to);
+        } catch (StatusException e) {
+            throw undecodable(metadata, read.resourceVersion, e.status().message());
         }
         keep(read, converted.deepCopy());
         return converted;
     }
 
-    private @Nullable ObjectNode find(Read read) {
-        ObjectNode found = kept.getIfPresent(read);
+    private @Nullable ObjectNode find(CacheKey read) {
+        ObjectNode found = cache.getIfPresent(read);
         return found == null ? null : found.deepCopy();
     }
 
-    private void keep(Read read, ObjectNode converted) {
-        kept.put(read, converted);
+    private void keep(CacheKey read, ObjectNode converted) {
+        cache.put(read, converted);
     }
 
-    private ObjectNode ask(ObjectNode object, GroupVersionKind to) {
+    private ObjectNode call(ObjectNode object, GroupVersionKind to) {
         String uid = Uuids.next(dependencies.random);
         long began = System.nanoTime();
         boolean succeeded = false;
@@ -105,17 +105,17 @@ public final class ConversionWebhook {
             try {
                 answer = dependencies.client.post(endpoint,
                         ConversionReview.request(reviewVersion, uid, object, to.apiVersion()), TIMEOUT_SECONDS);
-            } catch (IOException failure) {
-                throw refusal(object, "failed: " + failure.getMessage());
+            } catch (IOException e) {
+                throw failure(object, "failed: " + e.getMessage());
             }
             ObjectNode converted = ConversionReview.answer(answer, reviewVersion, uid, object, to);
             succeeded = true;
             return converted;
-        } catch (ConversionReview.Unusable unusable) {
-            throw refusal(object, String.valueOf(unusable.getMessage()));
-        } catch (InterruptedException interrupted) {
+        } catch (ConversionReview.InvalidResponseException e) {
+            throw failure(object, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw refusal(object, "failed: interrupted");
+            throw failure(object, "failed: interrupted");
         } finally {
             Timer.builder("apiserver_crd_conversion_webhook_duration_seconds").tag("crd_name", definition)
                     .tag("from_version", object.path("apiVersion").asString("")).tag("to_version", to.apiVersion())
@@ -125,22 +125,22 @@ public final class ConversionWebhook {
     }
 
     /** Upstream reports a stored object that cannot be converted as corrupt. */
-    private StatusException undecodable(JsonNode metadata, String resourceVersion, String why) {
+    private StatusException undecodable(JsonNode metadata, String resourceVersion, String reason) {
         int dot = definition.indexOf('.');
         String namespace = metadata.path("namespace").asString("");
         String key = "/" + definition.substring(dot + 1) + "/" + definition.substring(0, dot)
                 + (namespace.isEmpty() ? "" : "/" + namespace) + "/" + metadata.path("name").asString("");
         String text = "StorageError: corrupt object, Code: 7, Key: " + key
                 + ", ResourceVersion: 0, AdditionalErrorMsg: object not decodable revision=" + resourceVersion + ": "
-                + why;
+                + reason;
         return new StatusException(new Status(StatusReason.INTERNAL_ERROR.code(), StatusReason.INTERNAL_ERROR,
                 "Internal error occurred: " + text,
                 new Status.Details("", "", "", "", List.of(new Status.Cause("", text, "")), 0)));
     }
 
     /** Upstream's conversion errors have no status reason. */
-    private static StatusException refusal(ObjectNode object, String why) {
+    private static StatusException failure(ObjectNode object, String reason) {
         return new StatusException(Status.of(StatusReason.UNKNOWN,
-                "conversion webhook for " + ConversionReview.kind(object) + " " + why));
+                "conversion webhook for " + ConversionReview.kind(object) + " " + reason));
     }
 }

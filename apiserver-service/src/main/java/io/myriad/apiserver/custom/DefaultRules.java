@@ -92,8 +92,8 @@ final class DefaultRules {
         JsonNode formed = value.deepCopy();
         try {
             EmbeddedObjects.coerce(formed, schema, null);
-        } catch (StatusException malformed) {
-            return List.of(FieldError.invalid(path, value, malformed.status().message()));
+        } catch (StatusException e) {
+            return List.of(FieldError.invalid(path, value, e.status().message()));
         }
         return EmbeddedRules.check(formed, schema, path);
     }
@@ -105,8 +105,8 @@ final class DefaultRules {
             List<String> problems = EmbeddedRules.checkObject((ObjectNode) object, "").stream()
                     .map(error -> error.field() + ": " + error.detail()).toList();
             problem = problems.size() == 1 ? problems.getFirst() : problems.isEmpty() ? "" : problems.toString();
-        } catch (StatusException malformed) {
-            problem = malformed.status().message();
+        } catch (StatusException e) {
+            problem = e.status().message();
         }
         return problem.isEmpty()
                 ? List.of()

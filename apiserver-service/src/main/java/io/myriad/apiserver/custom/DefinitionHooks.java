@@ -20,7 +20,7 @@ public final class DefinitionHooks implements WriteHooks {
     }
 
     @Override
-    public boolean mayVanish(ObjectNode definition) {
+    public boolean canBeRemoved(ObjectNode definition) {
         return new Definition(definition).isTrue(Definition.TERMINATING);
     }
 

@@ -79,10 +79,10 @@ public final class InstanceCleanup implements AutoCloseable {
                 empty(resource);
             }
             release(definition, definitions);
-        } catch (StatusException failure) {
+        } catch (StatusException e) {
             // Ignore failures after the CRD is gone, since its storage has been closed.
             if (running.containsKey(definition.name())) {
-                throw failure;
+                throw e;
             }
         }
     }
@@ -107,8 +107,8 @@ public final class InstanceCleanup implements AutoCloseable {
                 removals.acquire();
                 removals.drainPermits();
             }
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -137,12 +137,12 @@ public final class InstanceCleanup implements AutoCloseable {
             try {
                 writer.update(Definition.RESOURCE, "", object);
                 return;
-            } catch (StatusException failure) {
-                if (failure.status().reason() == StatusReason.NOT_FOUND) {
+            } catch (StatusException e) {
+                if (e.status().reason() == StatusReason.NOT_FOUND) {
                     return;
                 }
-                if (failure.status().reason() != StatusReason.CONFLICT) {
-                    throw failure;
+                if (e.status().reason() != StatusReason.CONFLICT) {
+                    throw e;
                 }
             }
         }

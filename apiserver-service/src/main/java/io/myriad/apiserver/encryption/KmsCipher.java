@@ -37,7 +37,7 @@ final class KmsCipher implements ValueCipher {
     /** How long a positive health check result is cached; the next constant is for a negative one. */
     private static final long HEALTHY_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final long UNHEALTHY_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final int MAX_REMEMBERED = 1000;
+    private static final int MAX_CACHED = 1000;
     private static final int KEY_BYTES = 32;
 
     /** Field numbers of the stored EncryptedObject. */
@@ -53,11 +53,11 @@ final class KmsCipher implements ValueCipher {
     private final KmsPlugin plugin;
     private final SecureRandom random;
     private final LongSupplier nanoTime;
-    private final ReentrantLock asking = new ReentrantLock();
-    private final Cache<WrappedKey, byte[]> remembered = Caches.withMaximumSize(MAX_REMEMBERED);
+    private final ReentrantLock pluginLock = new ReentrantLock();
+    private final Cache<WrappedKey, byte[]> cache = Caches.withMaximumSize(MAX_CACHED);
     private volatile @Nullable Secret current;
     private volatile long nextCheckNanos;
-    /** This and the next field are guarded by {@link #asking}. */
+    /** This and the next field are guarded by {@link #pluginLock}. */
     private boolean healthy;
     private long healthKnownUntilNanos;
 
@@ -72,7 +72,7 @@ final class KmsCipher implements ValueCipher {
 
     /** Checks the plugin's health, and rotates the DEK seed if its key ID has changed. */
     boolean isHealthy() {
-        asking.lock();
+        pluginLock.lock();
         try {
             long now = nanoTime.getAsLong();
             if (now - healthKnownUntilNanos < 0) {
@@ -82,14 +82,14 @@ final class KmsCipher implements ValueCipher {
                 current = next(current, now);
                 nextCheckNanos = now + CHECK_NANOS;
                 healthy = true;
-            } catch (GeneralSecurityException failure) {
-                log.warn("KMS plugin health check failed: {}", failure.getMessage());
+            } catch (GeneralSecurityException e) {
+                log.warn("KMS plugin health check failed: {}", e.getMessage());
                 healthy = false;
             }
             healthKnownUntilNanos = nanoTime.getAsLong() + (healthy ? HEALTHY_NANOS : UNHEALTHY_NANOS);
             return healthy;
         } finally {
-            asking.unlock();
+            pluginLock.unlock();
         }
     }
 
@@ -97,10 +97,10 @@ final class KmsCipher implements ValueCipher {
         Secret known = current;
         long now = nanoTime.getAsLong();
         Secret usable = known != null && now - known.confirmedNanos < VALID_NANOS ? known : null;
-        if (usable != null && (now - nextCheckNanos < 0 || asking.isLocked())) {
+        if (usable != null && (now - nextCheckNanos < 0 || pluginLock.isLocked())) {
             return usable;
         }
-        asking.lock();
+        pluginLock.lock();
         try {
             Secret meanwhile = current;
             if (meanwhile != null && meanwhile != known) {
@@ -111,14 +111,14 @@ final class KmsCipher implements ValueCipher {
             current = next;
             nextCheckNanos = now + CHECK_NANOS;
             return next;
-        } catch (GeneralSecurityException failure) {
+        } catch (GeneralSecurityException e) {
             if (usable == null) {
-                throw failure;
+                throw e;
             }
-            log.warn("Failed to rotate the data encryption key, still using the current one: {}", failure.getMessage());
+            log.warn("Failed to rotate the data encryption key, still using the current one: {}", e.getMessage());
             return usable;
         } finally {
-            asking.unlock();
+            pluginLock.unlock();
         }
     }
 
@@ -133,7 +133,7 @@ final class KmsCipher implements ValueCipher {
         if (wrapped.encrypted().isEmpty() || wrapped.keyId().isEmpty()) {
             throw new GeneralSecurityException("KMS plugin returned an empty key");
         }
-        remembered.put(wrapped, seed);
+        cache.put(wrapped, seed);
         return new Secret(seed, wrapped, now);
     }
 
@@ -161,10 +161,10 @@ final class KmsCipher implements ValueCipher {
     public byte[] decrypt(byte[] stored, int from, byte[] place) throws GeneralSecurityException {
         UnknownFieldSet value = parse(stored, from);
         WrappedKey wrapped = wrapped(value);
-        byte[] secret = remembered.getIfPresent(wrapped);
+        byte[] secret = cache.getIfPresent(wrapped);
         if (secret == null) {
             secret = plugin.decrypt(wrapped);
-            remembered.put(wrapped, secret);
+            cache.put(wrapped, secret);
         }
         byte[] data = KmsPlugin.first(value, DATA).toByteArray();
         if (!value.getField(SECRET_TYPE).getVarintList().contains(SEED)) {
@@ -189,8 +189,8 @@ final class KmsCipher implements ValueCipher {
     private static UnknownFieldSet parse(byte[] stored, int from) throws GeneralSecurityException {
         try {
             return UnknownFieldSet.parseFrom(CodedInputStream.newInstance(stored, from, stored.length - from));
-        } catch (IOException damaged) {
-            throw new GeneralSecurityException("malformed encrypted value", damaged);
+        } catch (IOException e) {
+            throw new GeneralSecurityException("malformed encrypted value", e);
         }
     }
 }

@@ -47,7 +47,7 @@ record Providers(List<Key> keys) {
 
     /** @throws GeneralSecurityException if no key can decrypt the value; the message contains none of its data */
     byte[] read(byte[] stored, String place) throws GeneralSecurityException {
-        GeneralSecurityException why = null;
+        GeneralSecurityException reason = null;
         for (Key key : keys) {
             if (!key.wrote(stored)) {
                 continue;
@@ -59,10 +59,10 @@ record Providers(List<Key> keys) {
                 return key.cipher.decrypt(stored, key.prefix.length, place.getBytes(StandardCharsets.UTF_8));
             } catch (GeneralSecurityException e) {
                 // Try the next key: two keys may share a name during a rotation.
-                why = e;
+                reason = e;
             }
         }
-        throw why != null ? why : new GeneralSecurityException("no matching key in the encryption configuration");
+        throw reason != null ? reason : new GeneralSecurityException("no matching key in the encryption configuration");
     }
 
     /** Whether a value is stale, that is, not encrypted with the current write key. */

@@ -55,10 +55,10 @@ public final class DefaultObjects implements AutoCloseable {
             boolean isSchema = wanted.path("kind").asString("").equals("FlowSchema");
             (isSchema ? schemas : levels).add(FlowConfiguration.name(wanted));
             Isolated.run(log, "restore " + wanted.path("kind").asString("") + " " + FlowConfiguration.name(wanted),
-                    () -> restore(isSchema ? ConfigurationFollower.SCHEMAS : ConfigurationFollower.LEVELS, wanted));
+                    () -> restore(isSchema ? FlowConfigController.SCHEMAS : FlowConfigController.LEVELS, wanted));
         }
-        deleteOthers(ConfigurationFollower.SCHEMAS, schemas);
-        deleteOthers(ConfigurationFollower.LEVELS, levels);
+        deleteOthers(FlowConfigController.SCHEMAS, schemas);
+        deleteOthers(FlowConfigController.LEVELS, levels);
     }
 
     private void restore(GroupVersionResource resource, ObjectNode wanted) {

@@ -256,13 +256,13 @@ final class PriorityLevel {
     }
 
     /** Removes a request from its queue. Returns false if it has already been dispatched. */
-    private synchronized boolean cancel(Ticket ticket, Outcome why) {
+    private synchronized boolean cancel(Ticket ticket, Outcome reason) {
         FlowQueue queue = ticket.queue;
         if (ticket.seated || queue == null) {
             return false;
         }
         advance();
-        outcomes[why.ordinal()]++;
+        outcomes[reason.ordinal()]++;
         queue.waiting.remove(ticket);
         dequeue(ticket, queue);
         settle(queue);

@@ -34,7 +34,7 @@ import io.myriad.apiserver.audit.AuditTrail;
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.Impersonation;
-import io.myriad.apiserver.balance.ConnectionBalance;
+import io.myriad.apiserver.balance.ConnectionBalancer;
 import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.call.CallHandler;
@@ -235,10 +235,10 @@ public final class ApiServer implements AutoCloseable {
                 new ClientCertificates(access.clientAuthorities(), clock), frontProxy, access.impersonation(),
                 new CredentialHeaders(proxy), access.authorizer());
         long waitingBytes = HeapShare.API_REQUESTS.bytes() / QUEUED_BODIES_DIVISOR;
-        Duration patience = settings.requestTimeout().dividedBy(QUEUE_WAIT_DIVISOR);
+        Duration timeout = settings.requestTimeout().dividedBy(QUEUE_WAIT_DIVISOR);
         RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),
                 new BodyBudget(waitingBytes),
-                patience.compareTo(MAX_QUEUE_WAIT) < 0 ? patience : MAX_QUEUE_WAIT, overload);
+                timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         this.handler = new ApiFrontend(guards, limits,
@@ -328,9 +328,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Returns the connections that can be shed to other API servers, which are those of HTTP/2 clients. */
-    public ConnectionBalance.Connections connections() {
+    public ConnectionBalancer.Connections connections() {
         HttpListener started = listener();
-        return new ConnectionBalance.Connections() {
+        return new ConnectionBalancer.Connections() {
             @Override
             public int count() {
                 return started.sheddableCount();

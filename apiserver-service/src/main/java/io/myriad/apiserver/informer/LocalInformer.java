@@ -141,7 +141,7 @@ public final class LocalInformer implements AutoCloseable {
                     return;
                 }
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             closed = true;
         }
     }

@@ -73,11 +73,11 @@ public final class Kubelets {
      *
      * @throws StatusException 400 for a port other than the kubelet's, or a disallowed address
      */
-    public Kubelet proxied(ProxyName asked) {
-        Kubelet kubelet = find(asked.name(), true, true);
-        if (!asked.port().isEmpty() && asked.portNumber() != kubelet.backend.address().getPort()) {
+    public Kubelet proxied(ProxyName requested) {
+        Kubelet kubelet = find(requested.name(), true, true);
+        if (!requested.port().isEmpty() && requested.portNumber() != kubelet.backend.address().getPort()) {
             throw new StatusException(
-                    Status.badRequest("port " + asked.port() + " of node " + asked.name() + " is not its kubelet's"));
+                    Status.badRequest("port " + requested.port() + " of node " + requested.name() + " is not its kubelet's"));
         }
         return kubelet;
     }
@@ -140,7 +140,7 @@ public final class Kubelets {
     }
 
     /** Returns the error for an unreachable kubelet. */
-    public static StatusException unreachable(String where, String why) {
-        return new StatusException(Status.internal("error dialing backend " + where + ": " + why));
+    public static StatusException unreachable(String where, String reason) {
+        return new StatusException(Status.internal("error dialing backend " + where + ": " + reason));
     }
 }

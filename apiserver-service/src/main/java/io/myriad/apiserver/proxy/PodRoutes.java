@@ -51,12 +51,12 @@ public final class PodRoutes {
     }
 
     /** Returns the route to a pod; without a port, to the first one that its containers declare. */
-    public Route pod(String namespace, ProxyName asked, RequestTarget target) {
-        ObjectNode pod = lookup.current(PODS, namespace, asked.name());
+    public Route pod(String namespace, ProxyName requested, RequestTarget target) {
+        ObjectNode pod = lookup.current(PODS, namespace, requested.name());
         if (pod == null) {
-            throw new StatusException(Status.notFound("pods", asked.name()));
+            throw new StatusException(Status.notFound("pods", requested.name()));
         }
-        int port = asked.portNumber();
+        int port = requested.portNumber();
         for (JsonNode container : pod.path("spec").path("containers")) {
             if (port == 0) {
                 port = container.path("ports").path(0).path("containerPort").intValue(0);
@@ -66,16 +66,16 @@ public final class PodRoutes {
         if (found == null) {
             throw ProxyAddresses.notAllowed();
         }
-        return route(found, asked.secure(), target);
+        return route(found, requested.secure(), target);
     }
 
     /** Returns the route to one of a Service's ready pods. */
-    public Route service(String namespace, ProxyName asked, RequestTarget target) {
-        String portName = portName(namespace, asked);
+    public Route service(String namespace, ProxyName requested, RequestTarget target) {
+        String portName = portName(namespace, requested);
         List<PodPort> ready = new ArrayList<>();
         for (ObjectNode slice : lookup.select(SLICES, namespace, "", "")) {
             if (slice.path("metadata").path("labels").path("kubernetes.io/service-name").asString("")
-                    .equals(asked.name())) {
+                    .equals(requested.name())) {
                 for (JsonNode port : slice.path("ports")) {
                     int number = port.path("port").intValue(0);
                     if (port.path("name").asString("").equals(portName) && ProxyName.isPort(number)) {
@@ -85,23 +85,23 @@ public final class PodRoutes {
             }
         }
         if (ready.isEmpty()) {
-            throw unavailable("no endpoints available for service \"" + asked.name() + "\"");
+            throw unavailable("no endpoints available for service \"" + requested.name() + "\"");
         }
-        return route(ready.get(random.nextInt(ready.size())), asked.secure(), target);
+        return route(ready.get(random.nextInt(ready.size())), requested.secure(), target);
     }
 
-    private String portName(String namespace, ProxyName asked) {
-        if (!asked.port().matches("[0-9]+")) {
-            return asked.port();
+    private String portName(String namespace, ProxyName requested) {
+        if (!requested.port().matches("[0-9]+")) {
+            return requested.port();
         }
-        ObjectNode service = lookup.cached(SERVICES, namespace, asked.name());
+        ObjectNode service = lookup.cached(SERVICES, namespace, requested.name());
         if (service == null) {
-            throw new StatusException(Status.notFound("services", asked.name()));
+            throw new StatusException(Status.notFound("services", requested.name()));
         }
         return service.path("spec").path("ports").valueStream()
-                .filter(port -> port.path("port").intValue(-1) == asked.portNumber()).findFirst()
+                .filter(port -> port.path("port").intValue(-1) == requested.portNumber()).findFirst()
                 .map(port -> port.path("name").asString("")).orElseThrow(() -> unavailable(
-                        "no service port " + asked.port() + " found for service \"" + asked.name() + "\""));
+                        "no service port " + requested.port() + " found for service \"" + requested.name() + "\""));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.registry;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class BuiltinCatalog {
                         ? group.preferredVersion()
                         : versions.keySet().iterator().next();
                 groups.add(new ResourceCatalog.Group(group.name(), preferred,
-                        java.util.Collections.unmodifiableMap(versions)));
+                        Collections.unmodifiableMap(versions)));
             }
         }
         return new ResourceCatalog(new ResourceCatalog.State(List.copyOf(groups), Map.copyOf(served),

@@ -84,10 +84,10 @@ public final class CatalogObjects implements AdmittedObjects {
         return completed(parsed, version);
     }
 
-    private static StatusException internal(String why) {
-        Status status = Status.internal(why);
+    private static StatusException internal(String reason) {
+        Status status = Status.internal(reason);
         return new StatusException(new Status(status.code(), status.reason(), status.message(),
-                new Status.Details("", "", "", "", List.of(new Status.Cause("", why, "")), 0)));
+                new Status.Details("", "", "", "", List.of(new Status.Cause("", reason, "")), 0)));
     }
 
     private ObjectNode completed(JsonReader.Parsed parsed, Version version) {

@@ -63,16 +63,16 @@ final class Creator {
             Metadata.of(copy).name(name);
             try {
                 return attempt(resource, copy, request);
-            } catch (StatusException failure) {
-                if (failure.status().reason() != StatusReason.ALREADY_EXISTS) {
-                    throw failure;
+            } catch (StatusException e) {
+                if (e.status().reason() != StatusReason.ALREADY_EXISTS) {
+                    throw e;
                 }
                 if (attempt == MAX_NAME_ATTEMPTS) {
                     throw new StatusException(new Status(StatusReason.ALREADY_EXISTS.code(),
                             StatusReason.ALREADY_EXISTS,
                             resource.groupResource() + " \"" + name
                                     + "\" already exists, the server was not able to generate a unique name for the object",
-                            failure.status().details(), failure.status().continueToken()));
+                            e.status().details(), e.status().continueToken()));
                 }
             }
         }
@@ -148,8 +148,8 @@ final class Creator {
         try {
             return new Result.Stored(201, resource, resource.storage().create(namespace, name, bytes,
                     resource.strategy().timeToLiveSeconds(object)));
-        } catch (StatusException failure) {
-            throw explained(resource, namespace, name, failure);
+        } catch (StatusException e) {
+            throw explained(resource, namespace, name, e);
         }
     }
 

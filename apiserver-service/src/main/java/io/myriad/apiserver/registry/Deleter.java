@@ -24,7 +24,7 @@ final class Deleter {
     private static final int MAX_ATTEMPTS = 32;
 
     /** Resources whose deletion returns the deleted object rather than a Status. */
-    private static final Set<String> ANSWER_WITH_OBJECT = Set.of("pods", "services", "namespaces", "serviceaccounts",
+    private static final Set<String> RETURN_DELETED_OBJECT = Set.of("pods", "services", "namespaces", "serviceaccounts",
             "persistentvolumes", "persistentvolumeclaims", "podtemplates", "resourcequotas",
             "resourceclaims.resource.k8s.io", "resourceclaimtemplates.resource.k8s.io",
             "resourceslices.resource.k8s.io", "deviceclasses.resource.k8s.io", "csidrivers.storage.k8s.io",
@@ -75,7 +75,7 @@ final class Deleter {
     private static Result result(ServedResource resource, Outcome.Done done, DeleteOptions options) {
         boolean accepted = !done.removed() && Boolean.FALSE.equals(options.orphanDependents());
         int code = accepted ? 202 : 200;
-        boolean asObject = done.asObject() || ANSWER_WITH_OBJECT.contains(resource.groupResource());
+        boolean asObject = done.asObject() || RETURN_DELETED_OBJECT.contains(resource.groupResource());
         return switch (done.shown()) {
             case Result.Stored stored -> asObject
                     ? new Result.Stored(code, resource, stored.object())
@@ -104,7 +104,7 @@ final class Deleter {
         if (mark == Mark.PENDING) {
             return new Outcome.Done(false, false, new Result.Stored(200, resource, current));
         }
-        List<String> finalizers = GarbagePolicy.finalizers(resource.groupResource(), metadata.finalizers(), options);
+        List<String> finalizers = DeletionPropagation.finalizers(resource.groupResource(), metadata.finalizers(), options);
         if (!new HashSet<>(finalizers).equals(new HashSet<>(metadata.finalizers()))) {
             metadata.finalizers(finalizers);
         }
@@ -112,7 +112,7 @@ final class Deleter {
                 request.name(), null, old);
         writes.admission().admit(attributes);
         writes.admission().validate(attributes);
-        boolean heldBack = !metadata.finalizers().isEmpty() || !writes.hooks(resource).mayVanish(object);
+        boolean heldBack = !metadata.finalizers().isEmpty() || !writes.hooks(resource).canBeRemoved(object);
         if (mark == Mark.NONE && heldBack) {
             markDeleting(metadata);
             writes.hooks(resource).adjustMarked(object);

@@ -246,8 +246,8 @@ public final class Patcher {
         return malformed.status().message();
     }
 
-    private static StatusException invalidPatch(String shown, String why) {
+    private static StatusException invalidPatch(String shown, String reason) {
         return new StatusException(Status.invalid(new GroupVersionKind("", "", ""), "",
-                List.of(FieldError.invalid("patch", shown, why))));
+                List.of(FieldError.invalid("patch", shown, reason))));
     }
 }

@@ -28,7 +28,7 @@ public final class Registry {
     private final Renewer renewer;
     private final Deleter deleter;
     private final CollectionDeleter collectionDeleter;
-    private final UnreadableDeleter unreadableDeleter;
+    private final CorruptObjectDeleter unreadableDeleter;
     private final Patcher patcher;
     private final Authorizer authorizer;
 
@@ -51,7 +51,7 @@ public final class Registry {
         this.renewer = new Renewer(writes);
         this.deleter = new Deleter(writes);
         this.collectionDeleter = new CollectionDeleter(deleter);
-        this.unreadableDeleter = new UnreadableDeleter(authorizer);
+        this.unreadableDeleter = new CorruptObjectDeleter(authorizer);
         this.patcher = new Patcher(writes.ownership());
         this.authorizer = authorizer;
     }
@@ -147,7 +147,7 @@ public final class Registry {
      */
     public Result patch(ServedResource resource, Strategy.Target target, PatchType type, byte[] patch, boolean force,
             WriteRequest request) {
-        Result beat = type == PatchType.STRATEGIC ? renewer.beat(resource, patch, request) : null;
+        Result beat = type == PatchType.STRATEGIC ? renewer.heartbeat(resource, patch, request) : null;
         if (beat != null) {
             return beat;
         }

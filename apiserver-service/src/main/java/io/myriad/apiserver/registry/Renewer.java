@@ -62,7 +62,7 @@ final class Renewer {
      * @return the stored object; null if the patch must take the regular path
      */
     @Nullable
-    Result beat(ServedResource resource, byte[] patch, WriteRequest request) {
+    Result heartbeat(ServedResource resource, byte[] patch, WriteRequest request) {
         if (!resource.strategy().hasHeartbeats() || !request.subresource().equals("status")) {
             return null;
         }

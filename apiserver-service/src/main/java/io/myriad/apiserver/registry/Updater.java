@@ -102,14 +102,14 @@ public final class Updater {
                 if (result != null) {
                     return result;
                 }
-            } catch (StatusException refused) {
+            } catch (StatusException e) {
                 // The failure may be due to a stale cached object: report it only after a consistent read.
                 if (fresh) {
-                    throw refused;
+                    throw e;
                 }
                 CachedObject newer = resource.storage().get(request.namespace(), request.name(), "");
                 if (sameVersion(newer, current)) {
-                    throw refused;
+                    throw e;
                 }
                 current = newer;
                 fresh = true;
@@ -143,7 +143,7 @@ public final class Updater {
         WriteHooks.Outcome outcome = prepare(resource, scope, object, old, request);
         boolean stored = false;
         try {
-            if (vanishes(resource, object, old)) {
+            if (shouldDeleteDuringUpdate(resource, object, old)) {
                 Result result = remove(resource, object, current, request);
                 stored = result != null && !request.dryRun();
                 return result;
@@ -250,20 +250,20 @@ public final class Updater {
             WriteRequest request, Runnable validation) {
         try {
             return writes.hooks(resource).beforeWrite(object, old, request.dryRun());
-        } catch (StatusException rejected) {
-            if (rejected.status().reason() == StatusReason.INVALID) {
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.INVALID) {
                 validation.run();
             }
-            throw rejected;
+            throw e;
         }
     }
 
     /** Whether the update removes the last finalizer of a terminating object, so that it must be deleted. */
-    private boolean vanishes(ServedResource resource, ObjectNode object, ObjectNode old) {
+    private boolean shouldDeleteDuringUpdate(ServedResource resource, ObjectNode object, ObjectNode old) {
         Metadata before = Metadata.of(old);
         Long grace = before.deletionGracePeriodSeconds();
         return Metadata.of(object).finalizers().isEmpty() && before.isDeleting() && (grace == null || grace == 0)
-                && writes.hooks(resource).mayVanish(object);
+                && writes.hooks(resource).canBeRemoved(object);
     }
 
     private @Nullable Result remove(ServedResource resource, ObjectNode object, CachedObject current,

@@ -51,7 +51,7 @@ public interface WriteHooks {
     default void adjustMarked(ObjectNode object) {}
 
     /** Whether an object marked for deletion can be removed once it has no finalizers. */
-    default boolean mayVanish(ObjectNode object) {
+    default boolean canBeRemoved(ObjectNode object) {
         return true;
     }
 }

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.registry;
 
+import tools.jackson.databind.node.JsonNodeFactory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ public final class Writes {
             : one.equals(other) ? 0 : 1;
 
     private static ObjectNode content(ObjectNode object) {
-        ObjectNode copy = tools.jackson.databind.node.JsonNodeFactory.instance.objectNode();
+        ObjectNode copy = JsonNodeFactory.instance.objectNode();
         object.forEachEntry((String name, JsonNode value) -> {
             if (!name.equals("metadata") && !name.equals("status") && !name.equals("kind")
                     && !name.equals("apiVersion")) {

@@ -35,9 +35,9 @@ final class AccessReviewRules {
     static List<FieldError> ofSubjectIn(String namespace, JsonNode review) {
         AccessReviewRules rules = ofOther(review, "must be empty except for namespace");
         JsonNode resource = rules.spec.path("resourceAttributes");
-        String asked = resource.path("namespace").stringValue("");
-        if (resource.isObject() && !asked.equals(namespace)) {
-            rules.errors.add(FieldError.invalid("spec.resourceAttributes.namespace", asked,
+        String requested = resource.path("namespace").stringValue("");
+        if (resource.isObject() && !requested.equals(namespace)) {
+            rules.errors.add(FieldError.invalid("spec.resourceAttributes.namespace", requested,
                     "must match metadata.namespace"));
         }
         if (rules.spec.path("nonResourceAttributes").isObject()) {
@@ -78,9 +78,9 @@ final class AccessReviewRules {
 
     private void selectors() {
         for (String selector : List.of("fieldSelector", "labelSelector")) {
-            JsonNode asked = spec.path("resourceAttributes").path(selector);
-            if (asked.isObject()) {
-                selector(asked, "spec.resourceAttributes." + selector, selector.equals("labelSelector"));
+            JsonNode requested = spec.path("resourceAttributes").path(selector);
+            if (requested.isObject()) {
+                selector(requested, "spec.resourceAttributes." + selector, selector.equals("labelSelector"));
             }
         }
     }

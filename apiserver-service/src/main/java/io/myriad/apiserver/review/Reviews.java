@@ -107,14 +107,14 @@ public final class Reviews {
         }
     }
 
-    private static Authorizer.Attributes ofResource(User user, JsonNode asked) {
-        return new Authorizer.Attributes(user, text(asked, "verb"), text(asked, "namespace"), text(asked, "group"),
-                text(asked, "version"), text(asked, "resource"), text(asked, "subresource"), text(asked, "name"), "",
-                text(asked.path("fieldSelector"), "rawSelector"));
+    private static Authorizer.Attributes ofResource(User user, JsonNode requested) {
+        return new Authorizer.Attributes(user, text(requested, "verb"), text(requested, "namespace"), text(requested, "group"),
+                text(requested, "version"), text(requested, "resource"), text(requested, "subresource"), text(requested, "name"), "",
+                text(requested.path("fieldSelector"), "rawSelector"));
     }
 
-    private static Authorizer.Attributes ofPath(User user, JsonNode asked) {
-        return new Authorizer.Attributes(user, text(asked, "verb"), "", "", "", "", "", "", text(asked, "path"), "");
+    private static Authorizer.Attributes ofPath(User user, JsonNode requested) {
+        return new Authorizer.Attributes(user, text(requested, "verb"), "", "", "", "", "", "", text(requested, "path"), "");
     }
 
     private static User subject(ObjectNode review) {

@@ -37,7 +37,7 @@ public final class Compactor {
      * @param compactedRevision the revision compacted by this or another server; 0 if there was no compaction yet
      * @param untilNext the delay until the next round
      */
-    public record Turn(long compactedRevision, Duration untilNext) {}
+    public record Round(long compactedRevision, Duration untilNext) {}
 
     private final KVGrpc.KVBlockingStub store;
     private final long timeoutMillis;
@@ -56,7 +56,7 @@ public final class Compactor {
      *
      * @throws io.myriad.api.StatusException if the store does not respond
      */
-    public Turn turn() {
+    public Round compactIfDue() {
         try {
             return tryCompact();
         } catch (StatusRuntimeException e) {
@@ -64,7 +64,7 @@ public final class Compactor {
         }
     }
 
-    private Turn tryCompact() {
+    private Round tryCompact() {
         TxnResponse read = deadline()
                 .txn(TxnRequest.newBuilder().addSuccess(get(REVISION_KEY)).addSuccess(get(TIME_KEY)).build());
         KeyValue revision = found(read.getResponses(0).getResponseRange());
@@ -77,7 +77,7 @@ public final class Compactor {
         boolean timed = last > 0 && time.getModRevision() >= revision.getModRevision()
                 && waited.plus(interval).isPositive();
         if (timed && waited.compareTo(interval) < 0) {
-            return new Turn(compacted, interval.minus(waited));
+            return new Round(compacted, interval.minus(waited));
         }
         TxnRequest.Builder take = TxnRequest.newBuilder()
                 .addCompare(ConditionalWrites.lastWrittenAt(REVISION_KEY, revision.getModRevision()))
@@ -90,7 +90,7 @@ public final class Compactor {
             compacted = time.getModRevision();
             deadline().compact(CompactionRequest.newBuilder().setRevision(compacted).build());
         }
-        return new Turn(compacted, interval);
+        return new Round(compacted, interval);
     }
 
     private static RequestOp get(ByteString key) {

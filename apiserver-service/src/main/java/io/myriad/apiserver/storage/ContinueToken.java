@@ -82,7 +82,7 @@ public record ContinueToken(long resourceVersion, String start) {
         return true;
     }
 
-    private static StatusException invalid(String why) {
-        return new StatusException(Status.badRequest("invalid continue token: continue key is not valid" + why));
+    private static StatusException invalid(String reason) {
+        return new StatusException(Status.badRequest("invalid continue token: continue key is not valid" + reason));
     }
 }

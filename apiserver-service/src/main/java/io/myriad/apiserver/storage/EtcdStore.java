@@ -122,19 +122,19 @@ public final class EtcdStore implements KeyValueStore {
     public Page range(String start, String end, long revision, int limit) throws CompactedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(bytes(start)).setRangeEnd(bytes(end))
                 .setRevision(revision);
-        int asked = limit;
+        int requested = limit;
         while (true) {
             try {
-                RangeRequest part = request.setLimit(asked).build();
+                RangeRequest part = request.setLimit(requested).build();
                 return page(retrying(timeoutMillis, millis -> reading(millis).range(part)), revision);
-            } catch (StatusRuntimeException failure) {
-                if (EtcdErrors.isCompacted(failure)) {
+            } catch (StatusRuntimeException e) {
+                if (EtcdErrors.isCompacted(e)) {
                     throw new CompactedException();
                 }
-                if (!EtcdErrors.isTooLargeAnswer(failure) || asked == 1) {
-                    throw EtcdErrors.translate("range", failure, timeoutMillis);
+                if (!EtcdErrors.isTooLargeAnswer(e) || requested == 1) {
+                    throw EtcdErrors.translate("range", e, timeoutMillis);
                 }
-                asked = Math.max(1, asked / 8);
+                requested = Math.max(1, requested / 8);
             }
         }
     }
@@ -143,12 +143,12 @@ public final class EtcdStore implements KeyValueStore {
      * Returns the header holds the store's current revision, which is the revision read only if the request specified
      * none.
      */
-    private static Page page(RangeResponse response, long asked) {
+    private static Page page(RangeResponse response, long requested) {
         List<KeyValue> items = new ArrayList<>(response.getKvsCount());
         for (io.myriad.store.api.mvcc.KeyValue item : response.getKvsList()) {
             items.add(keyValue(item));
         }
-        long revision = asked == 0 ? response.getHeader().getRevision() : asked;
+        long revision = requested == 0 ? response.getHeader().getRevision() : requested;
         return new Page(items, revision, response.getMore(), response.getCount());
     }
 
@@ -175,9 +175,9 @@ public final class EtcdStore implements KeyValueStore {
         RequestOp leased = RequestOp.newBuilder().setRequestPut(put.setLease(leases.lease(ttlSeconds))).build();
         try {
             return writes.write(key, expectedRevision, leased);
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() != Code.NOT_FOUND) {
-                throw EtcdErrors.translate("put", failure, timeoutMillis);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Code.NOT_FOUND) {
+                throw EtcdErrors.translate("put", e, timeoutMillis);
             }
             // The lease was not found, so nothing was written. Retry with a new lease.
             leases.forget(ttlSeconds);
@@ -195,14 +195,14 @@ public final class EtcdStore implements KeyValueStore {
     private long write(String operation, String key, long expectedRevision, RequestOp then) {
         try {
             return writes.write(key, expectedRevision, then);
-        } catch (StatusRuntimeException failure) {
-            throw EtcdErrors.translate(operation, failure, timeoutMillis);
+        } catch (StatusRuntimeException e) {
+            throw EtcdErrors.translate(operation, e, timeoutMillis);
         }
     }
 
     @Override
     public Revisions revisions() {
-        return call("revision", SMALL_CALL_MILLIS, millis -> revisionQuery.ask());
+        return call("revision", SMALL_CALL_MILLIS, millis -> revisionQuery.fetch());
     }
 
     @Override
@@ -218,7 +218,7 @@ public final class EtcdStore implements KeyValueStore {
         try {
             return maintenance.withDeadlineAfter(SIZE_MILLIS, TimeUnit.MILLISECONDS)
                     .status(StatusRequest.getDefaultInstance()).getDbSize();
-        } catch (StatusRuntimeException unavailable) {
+        } catch (StatusRuntimeException e) {
             return Double.NaN;
         }
     }
@@ -235,8 +235,8 @@ public final class EtcdStore implements KeyValueStore {
     private <T> T call(String operation, long attemptMillis, LongFunction<T> attempt) {
         try {
             return retrying(attemptMillis, attempt);
-        } catch (StatusRuntimeException failure) {
-            throw EtcdErrors.translate(operation, failure, timeoutMillis);
+        } catch (StatusRuntimeException e) {
+            throw EtcdErrors.translate(operation, e, timeoutMillis);
         }
     }
 
@@ -253,12 +253,12 @@ public final class EtcdStore implements KeyValueStore {
             long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             try {
                 return attempt.apply(Math.clamp(leftMillis, 1, attemptMillis));
-            } catch (StatusRuntimeException failure) {
-                boolean silent = failure.getStatus().getCode() == Code.DEADLINE_EXCEEDED && attemptMillis < leftMillis;
-                if (!EtcdErrors.isRetryable(failure) && !silent || leftMillis <= waitMillis || channel.isShutdown()) {
-                    throw failure;
+            } catch (StatusRuntimeException e) {
+                boolean silent = e.getStatus().getCode() == Code.DEADLINE_EXCEEDED && attemptMillis < leftMillis;
+                if (!EtcdErrors.isRetryable(e) && !silent || leftMillis <= waitMillis || channel.isShutdown()) {
+                    throw e;
                 }
-                pause(waitMillis, failure);
+                pause(waitMillis, e);
                 waitMillis = RETRY_BACKOFF.nextMillis(waitMillis);
             }
         }
@@ -267,7 +267,7 @@ public final class EtcdStore implements KeyValueStore {
     private static void pause(long millis, StatusRuntimeException failure) {
         try {
             Thread.sleep(millis);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure;
         }
@@ -283,7 +283,7 @@ public final class EtcdStore implements KeyValueStore {
         channel.shutdownNow();
         try {
             channel.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

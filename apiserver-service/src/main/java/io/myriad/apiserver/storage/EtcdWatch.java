@@ -35,7 +35,7 @@ import io.myriad.store.api.mvcc.Event;
  * under the lock.
  */
 final class EtcdWatch implements KeyValueStore.Watch {
-    private static final Logger LOG = LoggerFactory.getLogger(EtcdWatch.class);
+    private static final Logger log = LoggerFactory.getLogger(EtcdWatch.class);
     private static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader",
             Metadata.ASCII_STRING_MARSHALLER);
     private static final Backoff REOPEN_BACKOFF = new Backoff(20, 2_000);
@@ -89,15 +89,15 @@ final class EtcdWatch implements KeyValueStore.Watch {
                 .setStartRevision(nextRevision).setProgressNotify(true).setFragment(true)).build());
     }
 
-    private synchronized void reopen(Stream ended, String why) {
+    private synchronized void reopen(Stream ended, String reason) {
         if (closed || current != ended) {
             return;
         }
         current = null;
-        LOG.info("Watch on the store closed ({}), resuming from revision {} in {} ms", why, nextRevision, reopenMillis);
+        log.info("Watch on the store closed ({}), resuming from revision {} in {} ms", reason, nextRevision, reopenMillis);
         try {
             timer.schedule(this::open, reopenMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException storeClosed) {
+        } catch (RejectedExecutionException e) {
             closed = true;
         }
         reopenMillis = REOPEN_BACKOFF.nextMillis(reopenMillis);
@@ -172,9 +172,9 @@ final class EtcdWatch implements KeyValueStore.Watch {
             }
         }
 
-        void cancel(String why) {
+        void cancel(String reason) {
             if (requests != null) {
-                requests.cancel(why, null);
+                requests.cancel(reason, null);
             }
         }
 

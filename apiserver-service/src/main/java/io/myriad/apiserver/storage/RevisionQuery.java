@@ -43,7 +43,7 @@ final class RevisionQuery {
      *
      * @throws StatusRuntimeException if the request fails
      */
-    KeyValueStore.Revisions ask() {
+    KeyValueStore.Revisions fetch() {
         CompletableFuture<KeyValueStore.Revisions> mine;
         boolean send = false;
         synchronized (this) {

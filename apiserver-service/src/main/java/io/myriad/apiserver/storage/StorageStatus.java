@@ -85,14 +85,14 @@ public final class StorageStatus {
     }
 
     /** 503: the store is unreachable or rejects the request; {@code why} must not contain secrets. */
-    public static StatusException unavailable(String why) {
-        return new StatusException(Status.of(StatusReason.SERVICE_UNAVAILABLE, "store unavailable: " + why));
+    public static StatusException unavailable(String reason) {
+        return new StatusException(Status.of(StatusReason.SERVICE_UNAVAILABLE, "store unavailable: " + reason));
     }
 
     /** 507: a storage limit is exceeded, and retries fail until data is deleted. */
-    public static StatusException insufficientStorage(String why) {
+    public static StatusException insufficientStorage(String reason) {
         return new StatusException(new Status(INSUFFICIENT_STORAGE, StatusReason.UNKNOWN,
-                "insufficient storage: " + why, null));
+                "insufficient storage: " + reason, null));
     }
 
     /** 504: the store did not respond in time; a write may or may not have happened. */

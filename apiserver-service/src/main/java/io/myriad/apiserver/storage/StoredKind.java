@@ -23,7 +23,7 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
     }
 
     /** The namespace and the name in a key; an empty namespace for cluster-scoped objects. */
-    public record Place(String namespace, String name) {}
+    public record NamespacedName(String namespace, String name) {}
 
     /** Returns the key of an object. */
     public String key(String namespace, String name) {
@@ -41,17 +41,17 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
     }
 
     /** Parses the namespace and name from a key. Returns null if it is not an object key of this kind. */
-    public @Nullable Place place(String key) {
+    public @Nullable NamespacedName parseKey(String key) {
         if (!key.startsWith(prefix)) {
             return null;
         }
         int slash = key.indexOf('/', prefix.length());
         if (!namespaced) {
-            return slash >= 0 || key.length() == prefix.length() ? null : new Place("", key.substring(prefix.length()));
+            return slash >= 0 || key.length() == prefix.length() ? null : new NamespacedName("", key.substring(prefix.length()));
         }
         if (slash <= prefix.length() || slash == key.length() - 1 || key.indexOf('/', slash + 1) >= 0) {
             return null;
         }
-        return new Place(key.substring(prefix.length(), slash), key.substring(slash + 1));
+        return new NamespacedName(key.substring(prefix.length(), slash), key.substring(slash + 1));
     }
 }

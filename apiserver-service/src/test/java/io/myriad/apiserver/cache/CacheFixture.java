@@ -83,7 +83,7 @@ final class CacheFixture implements AutoCloseable {
 
     /** The served object of a stored value. */
     private CachedObject object(Change change) {
-        StoredKind.Place place = kind.place(change.key());
+        StoredKind.NamespacedName place = kind.parseKey(change.key());
         byte[] value = change.value();
         Envelope envelope = Envelope.parse(value);
         return new CachedObject(place.namespace(), place.name(),

@@ -29,7 +29,7 @@ class CompactionTest {
                 if (turns.getCount() == 1) {
                     throw StorageStatus.unavailable("away");
                 }
-                return new Compactor.Turn(0, Duration.ofMillis(1));
+                return new Compactor.Round(0, Duration.ofMillis(1));
             });
             assertThat(turns.await(10, TimeUnit.SECONDS)).isTrue();
         }

@@ -34,7 +34,7 @@ class EventsCacheTest {
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(new Random(1));
     private final StorageKeys keys = new StorageKeys("/registry/");
-    private final Feed feed = new Feed(store, keys.root(), new CacheMemory(1 << 20, 1 << 20, 1 << 20));
+    private final StoreWatcher feed = new StoreWatcher(store, keys.root(), new CacheMemory(1 << 20, 1 << 20, 1 << 20));
 
     @BeforeEach
     void start() {
@@ -50,7 +50,7 @@ class EventsCacheTest {
         return new WatchCache("events", new ResourceStore(store, keys.builtin(EVENTS),
                 new ProtobufIndexer(EVENTS.type(), Map.of()),
                 new CacheMetrics(new SimpleMeterRegistry(), "", "events")),
-                feed, null, new Filling(deferral, Integer.MAX_VALUE), CacheFixture.SMALL, System::nanoTime);
+                feed, null, new InitializationPolicy(deferral, Integer.MAX_VALUE), CacheFixture.SMALL, System::nanoTime);
     }
 
     private static byte[] event(String message) {

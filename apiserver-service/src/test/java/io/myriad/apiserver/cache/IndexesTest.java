@@ -124,7 +124,7 @@ class IndexesTest {
             fixture.cache.consistent();
             ListQuery query = new ListQuery(CacheFixture.select("", "app=a7", ""), "0", VersionMatch.UNSET, 0, "");
             CompletableFuture<Void> busy = new CompletableFuture<>();
-            fixture.cache.feed().writer().execute(busy::join);
+            fixture.cache.storeWatcher().writer().execute(busy::join);
             for (int scan = 0; scan < 3; scan++) {
                 assertThat(fixture.cache.list(query).items()).hasSize(20);
             }

@@ -283,17 +283,17 @@ abstract class EtcdStoreContract {
     }
 
     /** Each turn is that of a server that has just started. */
-    private Compactor.Turn compactionAt(long minutes) {
+    private Compactor.Round compactionAt(long minutes) {
         return store.compactor(Duration.ofMinutes(5), InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z")
-                .plus(Duration.ofMinutes(minutes)))).turn();
+                .plus(Duration.ofMinutes(minutes)))).compactIfDue();
     }
 
     @Test
     void historyIsCompactedOncePerIntervalHoweverOftenServersRestart() throws Exception {
         long before = store.create("/r/a", bytes("1"), 0);
-        assertThat(compactionAt(0)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(5)));
+        assertThat(compactionAt(0)).isEqualTo(new Compactor.Round(0, Duration.ofMinutes(5)));
         long middle = store.replace("/r/a", before, bytes("2"), 0);
-        assertThat(compactionAt(3)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(2)));
+        assertThat(compactionAt(3)).isEqualTo(new Compactor.Round(0, Duration.ofMinutes(2)));
 
         long compacted = compactionAt(5).compactedRevision();
         assertThat(compacted).isBetween(before, middle - 1);
@@ -302,7 +302,7 @@ abstract class EtcdStoreContract {
         assertThat(store.revisions().compactedRevision()).isEqualTo(compacted);
 
         assertThat(compactionAt(6)).as("another's turn")
-                .isEqualTo(new Compactor.Turn(compacted, Duration.ofMinutes(4)));
+                .isEqualTo(new Compactor.Round(compacted, Duration.ofMinutes(4)));
         assertThat(compactionAt(10).compactedRevision()).isGreaterThan(middle);
     }
 
@@ -310,14 +310,14 @@ abstract class EtcdStoreContract {
     void theIntervalBeginsAnewAfterATurnOfKubeApiserver() {
         compactionAt(0);
         long theirs = store.create(RevisionQuery.COMPACTION_KEY, bytes("1"), 0);
-        assertThat(compactionAt(5)).isEqualTo(new Compactor.Turn(1, Duration.ofMinutes(5)));
+        assertThat(compactionAt(5)).isEqualTo(new Compactor.Round(1, Duration.ofMinutes(5)));
         assertThat(compactionAt(10).compactedRevision()).isGreaterThan(theirs);
     }
 
     @Test
     void aClockThatIsSetBackDoesNotStopCompaction() {
         compactionAt(1_000);
-        assertThat(compactionAt(0)).isEqualTo(new Compactor.Turn(0, Duration.ofMinutes(5)));
+        assertThat(compactionAt(0)).isEqualTo(new Compactor.Round(0, Duration.ofMinutes(5)));
         assertThat(compactionAt(5).compactedRevision()).isPositive();
     }
 }

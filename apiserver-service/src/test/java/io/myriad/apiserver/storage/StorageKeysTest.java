@@ -67,14 +67,14 @@ class StorageKeysTest {
     void placesAreReadFromKeys() {
         StoredKind pods = of("", "v1", "pods");
         StoredKind nodes = of("", "v1", "nodes");
-        assertThat(pods.place("/registry/pods/a/x")).isEqualTo(new StoredKind.Place("a", "x"));
-        assertThat(nodes.place("/registry/minions/x")).isEqualTo(new StoredKind.Place("", "x"));
+        assertThat(pods.parseKey("/registry/pods/a/x")).isEqualTo(new StoredKind.NamespacedName("a", "x"));
+        assertThat(nodes.parseKey("/registry/minions/x")).isEqualTo(new StoredKind.NamespacedName("", "x"));
         for (String key : new String[]{"/registry/pods/", "/registry/pods/a", "/registry/pods/a/", "/registry/pods//x",
                 "/registry/pods/a/x/y", "/registry/podsa/x", "/registry/po"}) {
-            assertThat(pods.place(key)).as(key).isNull();
+            assertThat(pods.parseKey(key)).as(key).isNull();
         }
-        assertThat(nodes.place("/registry/minions/a/x")).isNull();
-        assertThat(nodes.place("/registry/minions/")).isNull();
+        assertThat(nodes.parseKey("/registry/minions/a/x")).isNull();
+        assertThat(nodes.parseKey("/registry/minions/")).isNull();
         assertThat(StoredKind.end("/registry/pods/")).isEqualTo("/registry/pods0");
     }
 

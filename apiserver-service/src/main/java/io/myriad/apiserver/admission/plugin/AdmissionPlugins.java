@@ -89,7 +89,7 @@ public final class AdmissionPlugins {
      * @throws IllegalArgumentException if {@code choice} names an unknown plugin
      * @throws UncheckedIOException if the static manifests cannot be loaded
      */
-    public static AdmissionChain chain(PluginChoice choice, ObjectLookup lookup,
+    public static AdmissionChain chain(PluginSelection choice, ObjectLookup lookup,
             Function<GroupVersionResource, Source> sources, AdmittedObjects objects, RandomGenerator random,
             @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client,
             MeterRegistry registry) {
@@ -97,7 +97,7 @@ public final class AdmissionPlugins {
                 random, rbac, authorizer, client);
     }
 
-    private AdmissionChain chain(PluginChoice choice, ObjectLookup lookup, AdmittedObjects objects,
+    private AdmissionChain chain(PluginSelection choice, ObjectLookup lookup, AdmittedObjects objects,
             RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(new NamespaceLifecycle(lookup), limitRanger(),
                 new ServiceAccountAdmission(lookup, random), new NodeRestriction(lookup, authorizer),

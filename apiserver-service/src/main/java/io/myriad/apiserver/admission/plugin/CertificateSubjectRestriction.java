@@ -63,7 +63,7 @@ final class CertificateSubjectRestriction implements AdmissionPlugin {
         }
     }
 
-    private static StatusException refusal(Attributes attributes, String why) {
-        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
+    private static StatusException refusal(Attributes attributes, String reason) {
+        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

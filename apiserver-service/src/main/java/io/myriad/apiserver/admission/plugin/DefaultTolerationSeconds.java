@@ -16,7 +16,7 @@ final class DefaultTolerationSeconds implements AdmissionPlugin {
 
     private final Map<String, Long> secondsByTaint;
 
-    DefaultTolerationSeconds(PluginChoice.PodSettings pods) {
+    DefaultTolerationSeconds(PluginSelection.PodSettings pods) {
         this.secondsByTaint = Map.of(NOT_READY, pods.notReadySeconds(), UNREACHABLE, pods.unreachableSeconds());
     }
 

@@ -72,12 +72,12 @@ final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static Status terminating(Attributes attributes) {
         String resource = attributes.resource().groupResource();
-        String why = "unable to create new content in namespace " + attributes.namespace()
+        String reason = "unable to create new content in namespace " + attributes.namespace()
                 + " because it is being terminated";
         Status.Cause cause = new Status.Cause("NamespaceTerminating",
                 "namespace " + attributes.namespace() + " is being terminated", "metadata.namespace");
         return new Status(StatusReason.FORBIDDEN.code(), StatusReason.FORBIDDEN,
-                resource + " \"" + attributes.name() + "\" is forbidden: " + why,
+                resource + " \"" + attributes.name() + "\" is forbidden: " + reason,
                 new Status.Details(attributes.name(), attributes.resource().group(), attributes.resource().resource(),
                         "", List.of(cause), 0));
     }

@@ -307,8 +307,8 @@ final class NodeRestriction implements AdmissionPlugin {
         return object;
     }
 
-    static StatusException forbidden(Attributes attributes, String why) {
+    static StatusException forbidden(Attributes attributes, String reason) {
         return new StatusException(
-                Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
+                Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

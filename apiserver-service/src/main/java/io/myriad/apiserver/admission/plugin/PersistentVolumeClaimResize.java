@@ -71,7 +71,7 @@ final class PersistentVolumeClaimResize implements AdmissionPlugin {
         return old.isEmpty() ? claim.path("spec").path("storageClassName").stringValue("") : old;
     }
 
-    private static StatusException forbidden(Attributes attributes, String why) {
-        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
+    private static StatusException forbidden(Attributes attributes, String reason) {
+        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

@@ -82,7 +82,7 @@ final class PodResizeValidator implements AdmissionPlugin {
         return Long.toString(name.equals("cpu") ? amount.milliValue() : amount.value());
     }
 
-    private static StatusException forbidden(Attributes attributes, String why) {
-        return new StatusException(Status.forbidden("pods", attributes.name(), why));
+    private static StatusException forbidden(Attributes attributes, String reason) {
+        return new StatusException(Status.forbidden("pods", attributes.name(), reason));
     }
 }

@@ -95,11 +95,11 @@ final class PodSecurity implements AdmissionPlugin {
     }
 
     private boolean exempt(Attributes attributes) {
-        String why = settings.exemption(attributes);
-        if (why != null) {
-            annotate(attributes, "exempt", why);
+        String reason = settings.exemption(attributes);
+        if (reason != null) {
+            annotate(attributes, "exempt", reason);
         }
-        return why != null;
+        return reason != null;
     }
 
     /** Whether a pod write is significant for the checks. Other updates stay allowed after a policy is tightened. */
@@ -206,10 +206,10 @@ final class PodSecurity implements AdmissionPlugin {
         List<ObjectNode> pods = prioritizePods(lookup.select(PODS, attributes.name(), "", ""));
         Map<String, TreeSet<String>> names = new TreeMap<>();
         for (ObjectNode pod : pods.subList(0, Math.min(pods.size(), MAX_PODS))) {
-            List<String> why = enforced.violations(pod.path("metadata"), pod.path("spec")).stream()
+            List<String> reason = enforced.violations(pod.path("metadata"), pod.path("spec")).stream()
                     .map(violation -> violation.substring(0, violation.indexOf(" ("))).toList();
-            if (!why.isEmpty()) {
-                names.computeIfAbsent(String.join(", ", why), first -> new TreeSet<>())
+            if (!reason.isEmpty()) {
+                names.computeIfAbsent(String.join(", ", reason), first -> new TreeSet<>())
                         .add(pod.path("metadata").path("name").asString(""));
             }
         }

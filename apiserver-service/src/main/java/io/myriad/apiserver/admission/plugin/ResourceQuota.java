@@ -244,8 +244,8 @@ final class ResourceQuota implements AdmissionPlugin {
         return String.join(",", names.stream().map(name -> name + "=" + text.of(name)).toList());
     }
 
-    private static StatusException forbidden(Attributes attributes, String why) {
+    private static StatusException forbidden(Attributes attributes, String reason) {
         return new StatusException(
-                Status.forbidden(attributes.resource().groupResource(), attributes.name(), why));
+                Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

@@ -107,7 +107,7 @@ final class RoleEscalation implements AdmissionPlugin {
         }
     }
 
-    private static StatusException forbidden(Attributes write, String why) {
-        return new StatusException(Status.forbidden(write.resource().groupResource(), write.name(), why));
+    private static StatusException forbidden(Attributes write, String reason) {
+        return new StatusException(Status.forbidden(write.resource().groupResource(), write.name(), reason));
     }
 }

@@ -117,7 +117,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
                         Quantity.parse(other.path(amount.getKey()).asString())));
     }
 
-    private static StatusException forbidden(String podName, String why) {
-        return new StatusException(Status.forbidden("pods", podName, "pod rejected: " + why));
+    private static StatusException forbidden(String podName, String reason) {
+        return new StatusException(Status.forbidden("pods", podName, "pod rejected: " + reason));
     }
 }

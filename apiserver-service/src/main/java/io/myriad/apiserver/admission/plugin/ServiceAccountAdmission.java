@@ -143,14 +143,14 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
         if (pod == null || !attributes.resource().groupResource().equals("pods")) {
             return;
         }
-        String why = switch (attributes.subresource()) {
+        String reason = switch (attributes.subresource()) {
             case "" -> attributes.operation() == Operation.CREATE ? forbidden(attributes.namespace(), pod) : "";
             case "ephemeralcontainers" -> MountableSecrets.ephemeralViolation(
                     requiredAccount(attributes.namespace(), pod), pod.path("spec"));
             default -> "";
         };
-        if (!why.isEmpty()) {
-            throw new StatusException(Status.forbidden("pods", attributes.name(), why));
+        if (!reason.isEmpty()) {
+            throw new StatusException(Status.forbidden("pods", attributes.name(), reason));
         }
     }
 

@@ -133,14 +133,14 @@ public final class WebhookDispatcher {
     }
 
     private static Review.@Nullable Response failed(Webhook webhook, Exception failure) {
-        String why = "failed calling webhook \"" + webhook.name() + "\": failed to call webhook: "
+        String reason = "failed calling webhook \"" + webhook.name() + "\": failed to call webhook: "
                 + failure.getMessage();
         if (webhook.ignoresFailure()) {
-            log.warn("Ignoring webhook failure (failurePolicy=Ignore): {}", why);
+            log.warn("Ignoring webhook failure (failurePolicy=Ignore): {}", reason);
             return null;
         }
-        Status.Details details = new Status.Details("", "", "", "", List.of(new Status.Cause("", why, "")), 0);
-        throw new StatusException(new Status(500, StatusReason.INTERNAL_ERROR, "Internal error occurred: " + why,
+        Status.Details details = new Status.Details("", "", "", "", List.of(new Status.Cause("", reason, "")), 0);
+        throw new StatusException(new Status(500, StatusReason.INTERNAL_ERROR, "Internal error occurred: " + reason,
                 details));
     }
 }

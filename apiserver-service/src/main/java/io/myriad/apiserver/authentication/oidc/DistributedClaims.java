@@ -72,8 +72,8 @@ final class DistributedClaims {
         IdToken token;
         try {
             token = IdToken.parse(client.get(source.endpoint, source.accessToken).body());
-        } catch (IOException failure) {
-            throw new InvalidTokenException("failed to get distributed claim " + claim + ": " + failure.getMessage());
+        } catch (IOException e) {
+            throw new InvalidTokenException("failed to get distributed claim " + claim + ": " + e.getMessage());
         }
         if (token == null) {
             throw new InvalidTokenException("the endpoint of distributed claim " + claim + " returned no token");

@@ -179,13 +179,13 @@ public final class BodyReader {
                 + kind.kind() + ": ", request);
     }
 
-    private static ObjectNode strict(JsonReader.Parsed parsed, String blamed, WriteRequest request) {
+    private static ObjectNode strict(JsonReader.Parsed parsed, String errorField, WriteRequest request) {
         List<String> problems = parsed.problems();
         switch (problems.isEmpty() ? FieldValidation.IGNORE : request.fieldValidation()) {
             case IGNORE -> {}
             case WARN -> problems.forEach(request.warnings());
             case STRICT -> throw new StatusException(
-                    Status.badRequest(blamed + "strict decoding error: " + String.join(", ", problems)));
+                    Status.badRequest(errorField + "strict decoding error: " + String.join(", ", problems)));
         }
         return parsed.object();
     }

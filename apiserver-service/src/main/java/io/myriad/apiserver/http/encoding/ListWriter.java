@@ -181,12 +181,12 @@ final class ListWriter {
     /** The header of a protobuf list and its total length. */
     private final class Layout {
         private final byte[] metadata;
-        private final OpenEnvelope envelope;
+        private final StreamingEnvelope envelope;
         private final long listLength;
 
         Layout(ServedResource resource, ListResult list) {
             metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
-            envelope = new OpenEnvelope(listKind(resource));
+            envelope = new StreamingEnvelope(listKind(resource));
             listLength = Protobuf.fieldSize(metadata.length) + StoredItems.size(list.items());
         }
 
@@ -217,7 +217,7 @@ final class ListWriter {
         for (byte[] item : items) {
             length += Protobuf.fieldSize(item.length);
         }
-        OpenEnvelope envelope = new OpenEnvelope(kind);
+        StreamingEnvelope envelope = new StreamingEnvelope(kind);
         envelope.begin(length, out);
         Protobuf.field(METADATA_FIELD, metadata, out);
         items.forEach(item -> Protobuf.field(StoredItems.FIELD, item, out));

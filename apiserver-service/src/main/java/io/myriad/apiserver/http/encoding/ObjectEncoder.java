@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http.encoding;
 
+import tools.jackson.databind.node.JsonNodeFactory;
 import java.nio.charset.StandardCharsets;
 
 import tools.jackson.databind.JsonNode;
@@ -99,7 +100,7 @@ public final class ObjectEncoder {
 
     /** Converts an object to PartialObjectMetadata. */
     public ObjectNode partial(ObjectNode object, String version) {
-        ObjectNode tree = tools.jackson.databind.node.JsonNodeFactory.instance.objectNode();
+        ObjectNode tree = JsonNodeFactory.instance.objectNode();
         tree.put("kind", PARTIAL).put("apiVersion", META_GROUP + "/" + version);
         JsonNode metadata = object.get("metadata");
         if (metadata != null) {

@@ -164,9 +164,9 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
 
     /** Whether to indent JSON: if requested with {@code pretty}, or if the client is curl, wget or a browser. */
     private static boolean pretty(HttpCall call) {
-        String asked = call.query().text("pretty");
-        if (!asked.isEmpty()) {
-            return List.of("1", "t", "T", "true", "TRUE", "True").contains(asked);
+        String requested = call.query().text("pretty");
+        if (!requested.isEmpty()) {
+            return List.of("1", "t", "T", "true", "TRUE", "True").contains(requested);
         }
         String agent = call.header("User-Agent");
         return agent.startsWith("curl") || agent.startsWith("Wget") || agent.startsWith("Mozilla/5.0");

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HealthChecks {
     /** The health endpoints that include a check. */
-    public enum Where {
+    public enum Scope {
         EVERYWHERE, ONLY_READY, NOT_LIVE
     }
 
-    private record Check(Where scope, BooleanSupplier passes) {}
+    private record Check(Scope scope, BooleanSupplier passes) {}
 
     private final Map<String, Check> checks = new ConcurrentHashMap<>();
     private final List<String> order;
@@ -28,7 +28,7 @@ public final class HealthChecks {
     }
 
     /** Registers a check. A check fails until it is registered. */
-    public HealthChecks set(String name, Where where, BooleanSupplier good) {
+    public HealthChecks set(String name, Scope where, BooleanSupplier good) {
         if (!order.contains(name)) {
             throw new IllegalArgumentException("unknown check: " + name);
         }
@@ -47,7 +47,7 @@ public final class HealthChecks {
     }
 
     private static boolean counts(@Nullable Check check, String endpoint) {
-        return switch (check == null ? Where.ONLY_READY : check.scope()) {
+        return switch (check == null ? Scope.ONLY_READY : check.scope()) {
             case EVERYWHERE -> true;
             case ONLY_READY -> endpoint.equals("readyz");
             case NOT_LIVE -> !endpoint.equals("livez");

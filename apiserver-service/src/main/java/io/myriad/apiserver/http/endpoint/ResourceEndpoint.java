@@ -141,7 +141,7 @@ public final class ResourceEndpoint {
             if (stream == null) {
                 return;
             }
-            WatchMetrics.Counted counted = metrics.of(resource.name(), info.scope());
+            WatchMetrics.Meters counted = metrics.of(resource.name(), info.scope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
             WatchResponse response = watches.add(counted.running(),
                     done -> new WatchResponse(cursor, frames::append, stream, loops,

@@ -33,10 +33,10 @@ public final class WatchMetrics {
      * @param eventBytes the event sizes
      * @param initial the time to send the initial events of a watch list
      */
-    public record Counted(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
+    public record Meters(AtomicInteger running, DistributionSummary eventBytes, Timer initial) {}
 
     private final MeterRegistry registry;
-    private final Map<Key, Counted> counted = new ConcurrentHashMap<>();
+    private final Map<Key, Meters> counted = new ConcurrentHashMap<>();
     private final Map<GroupVersionResource, DistributionSummary> eventBytes = new ConcurrentHashMap<>();
 
     public WatchMetrics(MeterRegistry registry, ResourceCatalog catalog) {
@@ -50,14 +50,14 @@ public final class WatchMetrics {
         eventBytes.keySet().removeIf(resource -> resource.groupResource().equals(groupResource));
     }
 
-    public Counted of(GroupVersionResource resource, String scope) {
+    public Meters of(GroupVersionResource resource, String scope) {
         return counted.computeIfAbsent(new Key(resource, scope), this::register);
     }
 
-    private Counted register(Key key) {
+    private Meters register(Key key) {
         Tags resource = Tags.of("group", key.resource.group(), "version", key.resource.version(), "resource",
                 key.resource.resource());
-        return new Counted(
+        return new Meters(
                 MeterRequestMetrics.running(registry, "WATCH", key.resource, "", key.scope),
                 eventBytes.computeIfAbsent(key.resource, first -> events(resource)),
                 Timer.builder("apiserver_watch_list_duration_seconds").tags(resource).tag("scope", key.scope)

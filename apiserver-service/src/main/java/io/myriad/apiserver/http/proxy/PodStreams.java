@@ -143,8 +143,8 @@ public final class PodStreams {
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
             pod.path("spec").path(list).forEach(one -> names.add(one.path("name").asString("")));
         }
-        String asked = call.query().text("container");
-        if (asked.isEmpty()) {
+        String requested = call.query().text("container");
+        if (requested.isEmpty()) {
             JsonNode containers = pod.path("spec").path("containers");
             String byDefault = pod.path("metadata").path("annotations")
                     .path("kubectl.kubernetes.io/default-container").asString("");
@@ -157,10 +157,10 @@ public final class PodStreams {
             throw new StatusException(Status.badRequest("a container name must be specified for pod " + podName
                     + ", choose one of: " + names));
         }
-        if (!names.contains(asked)) {
+        if (!names.contains(requested)) {
             throw new StatusException(
-                    Status.badRequest("container " + asked + " is not valid for pod " + podName));
+                    Status.badRequest("container " + requested + " is not valid for pod " + podName));
         }
-        return asked;
+        return requested;
     }
 }

@@ -34,7 +34,7 @@ public final class InProcessTransport {
         void end();
 
         /** The response was aborted before the body was complete. */
-        void broke(String why);
+        void broke(String reason);
     }
 
     /** An in-flight request. */

@@ -40,14 +40,14 @@ public final class ServerTls {
      *
      * @param names the host names or local addresses that select it; if empty, the certificate's own names
      */
-    public record Named(CredentialChain credential, List<String> names) {}
+    public record SniCertificate(CredentialChain credential, List<String> names) {}
 
     /**
      * Creates a context with a default certificate and SNI certificates.
      *
      * @param clientAuthorities the CAs advertised to clients, so that they pick the right certificate
      */
-    public static SslContext from(CredentialChain usual, List<Named> others, List<X509Certificate> clientAuthorities)
+    public static SslContext from(CredentialChain usual, List<SniCertificate> others, List<X509Certificate> clientAuthorities)
             throws SSLException {
         return others.isEmpty()
                 ? from(usual.privateKey(), usual.chain(), clientAuthorities)

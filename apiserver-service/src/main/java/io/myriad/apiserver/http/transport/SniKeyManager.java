@@ -45,13 +45,13 @@ final class SniKeyManager extends X509ExtendedKeyManager {
     private final Map<String, CredentialChain> covering = new HashMap<>();
 
     /** @param others the SNI certificates; the first match wins, and configured names take precedence */
-    SniKeyManager(CredentialChain usual, List<ServerTls.Named> others) {
+    SniKeyManager(CredentialChain usual, List<ServerTls.SniCertificate> others) {
         all.add(usual);
         others.forEach(other -> all.add(other.credential()));
-        for (ServerTls.Named other : others) {
+        for (ServerTls.SniCertificate other : others) {
             other.names().forEach(name -> byName.putIfAbsent(name, other.credential()));
         }
-        for (ServerTls.Named other : others) {
+        for (ServerTls.SniCertificate other : others) {
             if (other.names().isEmpty()) {
                 X509Certificate certificate = other.credential().chain().getFirst();
                 commonNames(certificate).forEach(name -> byName.putIfAbsent(name, other.credential()));
@@ -120,7 +120,7 @@ final class SniKeyManager extends X509ExtendedKeyManager {
         String name = "";
         if (engine.getHandshakeSession() instanceof ExtendedSSLSession session) {
             name = session.getRequestedServerNames().stream().filter(SNIHostName.class::isInstance)
-                    .map(asked -> ((SNIHostName) asked).getAsciiName().toLowerCase(Locale.ROOT)).findFirst().orElse("");
+                    .map(requested -> ((SNIHostName) requested).getAsciiName().toLowerCase(Locale.ROOT)).findFirst().orElse("");
         }
         CredentialChain shown = shown(name, engine.getPeerHost());
         return shown.privateKey().getAlgorithm().equals(keyType) ? String.valueOf(all.indexOf(shown)) : null;

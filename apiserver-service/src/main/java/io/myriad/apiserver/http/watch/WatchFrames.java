@@ -17,7 +17,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.http.encoding.ObjectEncoder;
-import io.myriad.apiserver.http.encoding.OpenEnvelope;
+import io.myriad.apiserver.http.encoding.StreamingEnvelope;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.Protobuf;
 import io.myriad.apiserver.http.encoding.ResultWriter;
@@ -41,28 +41,28 @@ public final class WatchFrames {
     private final ResultWriter results;
     private final String included;
     private final boolean delimited;
-    private final RecentFrames.Form form;
+    private final FrameCache.Form form;
     private final ObjectType statusType;
     private final GroupVersionKind kind;
-    private final OpenEnvelope envelope;
-    private final WatchMetrics.Counted counted;
+    private final StreamingEnvelope envelope;
+    private final WatchMetrics.Meters counted;
     private final long startNanos;
     private boolean columnsSent;
 
     public WatchFrames(ServedResource resource, OutputFormat format, ResultWriter results, HttpCall call,
             boolean delimited,
-            WatchMetrics.Counted counted) {
+            WatchMetrics.Meters counted) {
         this.resource = resource;
         this.format = format;
         this.results = results;
         this.included = ResultWriter.included(call);
         this.delimited = delimited;
-        this.form = new RecentFrames.Form(resource, format, delimited);
+        this.form = new FrameCache.Form(resource, format, delimited);
         this.statusType = results.statusType();
         this.kind = format.view() == OutputFormat.View.METADATA
                 ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), ObjectEncoder.PARTIAL)
                 : resource.kind();
-        this.envelope = new OpenEnvelope(kind);
+        this.envelope = new StreamingEnvelope(kind);
         this.counted = counted;
         this.startNanos = call.startNanos();
     }
@@ -75,7 +75,7 @@ public final class WatchFrames {
         if (object == null || format.view() == OutputFormat.View.TABLE || resource.form().convertingBlocks()) {
             encode(event, out);
         } else {
-            RecentFrames.ofLoop().append(object, event.type(), form, out, sink -> encode(event, sink));
+            FrameCache.ofLoop().append(object, event.type(), form, out, sink -> encode(event, sink));
         }
         counted.eventBytes().record(out.size() - before);
         if (event.initialEventsEnd()) {
@@ -155,7 +155,7 @@ public final class WatchFrames {
                     ? results.encoder().partialMessage(resource, object)
                     : results.encoder().message(resource, object), out);
         } else if (event.type() == EventType.ERROR) {
-            appendProtobuf(event.type(), new OpenEnvelope(StatusTree.KIND),
+            appendProtobuf(event.type(), new StreamingEnvelope(StatusTree.KIND),
                     ProtobufWriter.write(tree(event), statusType), out);
         } else {
             appendProtobuf(event.type(), envelope, ProtobufWriter.write(bookmark(event),
@@ -163,7 +163,7 @@ public final class WatchFrames {
         }
     }
 
-    private void appendProtobuf(EventType type, OpenEnvelope around, byte[] message, ByteArraySink out) {
+    private void appendProtobuf(EventType type, StreamingEnvelope around, byte[] message, ByteArraySink out) {
         byte[] name = type.name().getBytes(StandardCharsets.US_ASCII);
         long object = around.size(message.length);
         long extension = Protobuf.fieldSize(object);

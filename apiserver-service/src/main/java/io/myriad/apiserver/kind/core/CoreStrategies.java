@@ -113,7 +113,7 @@ public final class CoreStrategies {
     }
 
     /** @param fields the data fields; the last one has base64 values, whose decoded size counts */
-    private static void data(Check check, String blamed, String... fields) {
+    private static void data(Check check, String errorField, String... fields) {
         long[] size = {0};
         for (String field : fields) {
             boolean encoded = field.equals(fields[fields.length - 1]);
@@ -123,7 +123,7 @@ public final class CoreStrategies {
             });
         }
         if (size[0] > DATA_SIZE_LIMIT_BYTES) {
-            check.add(FieldError.tooLong(blamed, DATA_SIZE_LIMIT_BYTES));
+            check.add(FieldError.tooLong(errorField, DATA_SIZE_LIMIT_BYTES));
         }
     }
 

@@ -69,19 +69,19 @@ public final class QuotaStrategies {
     }
 
     /** Validates that scopes are known, apply to the quota's resources, and do not conflict. */
-    private static void scopes(Check spec, Check unknown, Check blamed, Set<String> scopes) {
+    private static void scopes(Check spec, Check unknown, Check errorField, Set<String> scopes) {
         for (String scope : scopes) {
             if (!QuotaResources.SCOPES.contains(scope)) {
                 unknown.fresh().invalid("unsupported scope");
             }
             for (String resource : spec.at("hard").value().propertyNames()) {
                 if (QuotaResources.isStandard(resource) && !QuotaResources.fits(scope, resource)) {
-                    blamed.fresh().invalid("unsupported scope applied to resource");
+                    errorField.fresh().invalid("unsupported scope applied to resource");
                 }
             }
         }
         if (CONFLICTING.stream().anyMatch(scopes::containsAll)) {
-            blamed.fresh().invalid("conflicting scopes");
+            errorField.fresh().invalid("conflicting scopes");
         }
     }
 
@@ -209,11 +209,11 @@ public final class QuotaStrategies {
         }
     }
 
-    private static void ordered(Check limit, String lower, String upper, String name, String blamed) {
+    private static void ordered(Check limit, String lower, String upper, String name, String errorField) {
         Quantity low = limit.at(lower).key(name).parsed();
         Quantity high = limit.at(upper).key(name).parsed();
         if (low != null && high != null && low.compareTo(high) > 0) {
-            limit.at(blamed).key(name)
+            limit.at(errorField).key(name)
                     .invalid(lower + " value " + low + " is greater than " + upper + " value " + high);
         }
     }

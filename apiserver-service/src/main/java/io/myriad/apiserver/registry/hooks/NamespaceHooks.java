@@ -8,13 +8,13 @@ import io.myriad.apiserver.registry.WriteHooks;
 /** Keeps a deleted namespace until its {@code spec.finalizers} are removed. */
 public final class NamespaceHooks implements WriteHooks {
     @Override
-    public boolean mayVanish(ObjectNode namespace) {
+    public boolean canBeRemoved(ObjectNode namespace) {
         return namespace.path("spec").path("finalizers").isEmpty();
     }
 
     @Override
     public void adjustMarked(ObjectNode namespace) {
-        if (!mayVanish(namespace)) {
+        if (!canBeRemoved(namespace)) {
             Metadata.of(namespace).node().remove("deletionGracePeriodSeconds");
         }
         namespace.withObjectProperty("status").put("phase", "Terminating");

@@ -97,7 +97,7 @@ public final class PodBinding {
         Conditions.set(pod, "PodScheduled", "True", "", "", writes.now());
     }
 
-    private static StatusException conflict(String name, String why) {
-        return new StatusException(Status.conflict("pods/binding", name, why));
+    private static StatusException conflict(String name, String reason) {
+        return new StatusException(Status.conflict("pods/binding", name, reason));
     }
 }

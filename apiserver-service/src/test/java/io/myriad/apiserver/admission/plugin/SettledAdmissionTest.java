@@ -53,7 +53,7 @@ class SettledAdmissionTest {
     @Test
     void podsStayAsLongAsTheFlagsSay() {
         ObjectNode pod = json("{'spec':{'containers':[]}}");
-        new DefaultTolerationSeconds(new PluginChoice.PodSettings(true, 5, 7)).admit(write("", "pods", pod, null));
+        new DefaultTolerationSeconds(new PluginSelection.PodSettings(true, 5, 7)).admit(write("", "pods", pod, null));
         assertThat(pod.path("spec").path("tolerations").valueStream()
                 .map(toleration -> toleration.path("tolerationSeconds").asLong())).containsExactly(5L, 7L);
     }

@@ -73,9 +73,9 @@ class SniKeyManagerTest {
     @Test
     void theNameChooses() throws Exception {
         try (HttpListener listener = serve(ServerTls.from(certificate("usual", "usual.example.com"), List.of(
-                new ServerTls.Named(certificate("own.example.com", "api.example.com", "*.wild.example.com"), List.of()),
-                new ServerTls.Named(certificate("late", "api.example.com", "late.example.com"), List.of()),
-                new ServerTls.Named(certificate("given", "covered.example.com"),
+                new ServerTls.SniCertificate(certificate("own.example.com", "api.example.com", "*.wild.example.com"), List.of()),
+                new ServerTls.SniCertificate(certificate("late", "api.example.com", "late.example.com"), List.of()),
+                new ServerTls.SniCertificate(certificate("given", "covered.example.com"),
                         List.of("late.example.com", "*.given.example.com"))),
                 List.of()))) {
             String[][] names = {{"", "usual"}, {"usual.example.com", "usual"}, {"other.example.com", "usual"},
@@ -92,7 +92,7 @@ class SniKeyManagerTest {
     @Test
     void theAddressChoosesWhereNoNameIsAskedFor() throws Exception {
         try (HttpListener listener = serve(ServerTls.from(certificate("usual", "localhost"), List.of(
-                new ServerTls.Named(certificate("inside"),
+                new ServerTls.SniCertificate(certificate("inside"),
                         List.of(InetAddress.getLoopbackAddress().getHostAddress()))),
                 List.of()))) {
             assertThat(shown(listener, "TLSv1.3", "")).isEqualTo("inside");

@@ -99,8 +99,8 @@ final class ContainerValidation {
         });
     }
 
-    private static void oneOf(Check blamed, Check text, List<String> supported) {
-        blamed.on(text.value()).required().oneOf(supported);
+    private static void oneOf(Check errorField, Check text, List<String> supported) {
+        errorField.on(text.value()).required().oneOf(supported);
     }
 
     /** Validates a container's {@code restartPolicy} and {@code restartPolicyRules}. */

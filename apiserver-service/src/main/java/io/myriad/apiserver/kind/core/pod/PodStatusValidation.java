@@ -125,10 +125,10 @@ final class PodStatusValidation {
 
     /** Validates that the resource claim statuses refer to claims in the pod's spec. */
     private static void claims(Check status, JsonNode spec) {
-        Set<String> asked = new HashSet<>();
-        spec.path("resourceClaims").forEach(claim -> asked.add(claim.path("name").stringValue("")));
+        Set<String> requested = new HashSet<>();
+        spec.path("resourceClaims").forEach(claim -> requested.add(claim.path("name").stringValue("")));
         status.at("resourceClaimStatuses").items(claim -> {
-            if (!asked.contains(claim.at("name").text())) {
+            if (!requested.contains(claim.at("name").text())) {
                 claim.at("name").invalid("must match the name of an entry in `spec.resourceClaims`");
             }
             claim.at("resourceClaimName").matches(Names::dns1123Subdomain);

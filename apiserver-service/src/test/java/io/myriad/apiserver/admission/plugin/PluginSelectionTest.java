@@ -26,7 +26,7 @@ import io.myriad.apiserver.storage.KnownObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class PluginChoiceTest {
+class PluginSelectionTest {
     /** What kube-apiserver v1.37.2 runs by default, in its order. */
     private static final List<String> DEFAULT = List.of("NamespaceLifecycle", "LimitRanger", "ServiceAccount",
             "TaintNodesByCondition", "PodSecurity", "Priority", "DefaultTolerationSeconds", "DefaultStorageClass",
@@ -70,8 +70,8 @@ class PluginChoiceTest {
     private static List<String> running(String enabled, String disabled) {
         KnownObjects lookup = new KnownObjects();
         Map<GroupVersionResource, Objects> stored = new ConcurrentHashMap<>();
-        try (AdmissionChain chain = AdmissionPlugins.chain(new PluginChoice(names(enabled), names(disabled),
-                new PluginChoice.PodSettings(true, 300, 300), AdmissionSettings.NONE), lookup,
+        try (AdmissionChain chain = AdmissionPlugins.chain(new PluginSelection(names(enabled), names(disabled),
+                new PluginSelection.PodSettings(true, 300, 300), AdmissionSettings.NONE), lookup,
                 name -> new AdmissionPlugins.Source(
                         stored.computeIfAbsent(name, any -> new Objects(name.resource(), "ConfigMap")).storage(),
                         Objects::read, Objects::bytes, UnaryOperator.identity()),
@@ -88,7 +88,7 @@ class PluginChoiceTest {
     @Test
     void thoseOfTheRealServerRunByDefault() {
         assertThat(running("", "")).containsSubsequence(
-                DEFAULT.stream().filter(name -> !PluginChoice.UNSUPPORTED.contains(name)).toList())
+                DEFAULT.stream().filter(name -> !PluginSelection.UNSUPPORTED.contains(name)).toList())
                 .contains("NodeRestriction").doesNotContain("AlwaysPullImages", "DenyServiceExternalIPs");
     }
 

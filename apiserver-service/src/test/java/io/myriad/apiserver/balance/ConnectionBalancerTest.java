@@ -8,10 +8,10 @@ import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ConnectionBalanceTest {
+class ConnectionBalancerTest {
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(new Random(1));
 
-    private static final class Clients implements ConnectionBalance.Connections {
+    private static final class Clients implements ConnectionBalancer.Connections {
         private int count;
         private int given;
 
@@ -34,38 +34,38 @@ class ConnectionBalanceTest {
     @Test
     void aServerKnowsTheOthersUntilTheyAreGone() {
         Clients many = new Clients(100);
-        ConnectionBalance full = new ConnectionBalance(store, "/registry/", "a");
-        full.turn(many);
+        ConnectionBalancer full = new ConnectionBalancer(store, "/registry/", "a");
+        full.rebalance(many);
         assertThat(many.given).as("alone").isZero();
         assertThat(full.isAlone()).isTrue();
-        ConnectionBalance empty = new ConnectionBalance(store, "/registry/", "b");
+        ConnectionBalancer empty = new ConnectionBalancer(store, "/registry/", "b");
         assertThat(empty.isAlone()).isFalse();
-        empty.turn(new Clients(0));
-        full.turn(many);
+        empty.rebalance(new Clients(0));
+        full.rebalance(many);
         assertThat(many.given).as("half of the half that is too much").isEqualTo(25);
         empty.close();
-        full.turn(many);
+        full.rebalance(many);
         assertThat(many.given).as("alone again").isEqualTo(25);
-        new ConnectionBalance(store, "/registry/", "c").turn(new Clients(0));
+        new ConnectionBalancer(store, "/registry/", "c").rebalance(new Clients(0));
         store.advanceSeconds(60);
-        full.turn(many);
+        full.rebalance(many);
         assertThat(many.given).as("after a crash").isEqualTo(25);
     }
 
     @Test
     void theClientsOfAServerThatHasDiedAreNotSentBackToIt() {
         Clients clients = new Clients(50);
-        ConnectionBalance survivor = new ConnectionBalance(store, "/registry/", "a");
-        survivor.turn(clients);
-        new ConnectionBalance(store, "/registry/", "b").turn(new Clients(50));
+        ConnectionBalancer survivor = new ConnectionBalancer(store, "/registry/", "a");
+        survivor.rebalance(clients);
+        new ConnectionBalancer(store, "/registry/", "b").rebalance(new Clients(50));
 
         clients.count = 100;
-        survivor.turn(clients);
-        survivor.turn(clients);
+        survivor.rebalance(clients);
+        survivor.rebalance(clients);
         assertThat(clients.given).isZero();
 
-        new ConnectionBalance(store, "/registry/", "c").turn(new Clients(0));
-        survivor.turn(clients);
+        new ConnectionBalancer(store, "/registry/", "c").rebalance(new Clients(0));
+        survivor.rebalance(clients);
         assertThat(clients.given).as("to its successor").isEqualTo(25);
     }
 }

@@ -9,21 +9,21 @@ import java.time.Duration;
  *         it immediately
  * @param pastRevisions the maximum number of past revisions to load, for watches that resume from another API server
  */
-record Filling(Duration deferral, int pastRevisions) {
-    private static final Filling DEFAULT = new Filling(Duration.ZERO, Integer.MAX_VALUE);
+record InitializationPolicy(Duration deferral, int pastRevisions) {
+    private static final InitializationPolicy DEFAULT = new InitializationPolicy(Duration.ZERO, Integer.MAX_VALUE);
     /**
      * Events are rarely read but can outnumber all other objects, so startup does not wait for them. They are still
      * cached, because the cache enforces the memory limit.
      */
-    private static final Filling EVENTS = new Filling(Duration.ofMinutes(2), Integer.MAX_VALUE);
+    private static final InitializationPolicy EVENTS = new InitializationPolicy(Duration.ofMinutes(2), Integer.MAX_VALUE);
     /**
      * Lease renewals make up most revisions of a large cluster. Lease watchers receive an event every few seconds, so a
      * short history is enough.
      */
-    private static final Filling LEASES = new Filling(Duration.ZERO, 10_000);
+    private static final InitializationPolicy LEASES = new InitializationPolicy(Duration.ZERO, 10_000);
 
     /** Returns the policy for a group resource, such as {@code deployments.apps}. */
-    static Filling of(String groupResource) {
+    static InitializationPolicy of(String groupResource) {
         return switch (groupResource) {
             case "events" -> EVENTS;
             case "leases.coordination.k8s.io" -> LEASES;

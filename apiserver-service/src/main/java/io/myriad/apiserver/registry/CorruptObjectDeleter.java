@@ -11,12 +11,12 @@ import io.myriad.apiserver.authorization.Authorizer;
  * Deletes corrupt objects, which cannot be decoded or decrypted (upstream's unsafe deletion). Finalizers, preconditions
  * and admission are skipped, since the object cannot be read.
  */
-final class UnreadableDeleter {
+final class CorruptObjectDeleter {
     private static final String VERB = "unsafe-delete-ignore-read-errors";
 
     private final Authorizer authorizer;
 
-    UnreadableDeleter(Authorizer authorizer) {
+    CorruptObjectDeleter(Authorizer authorizer) {
         this.authorizer = authorizer;
     }
 

@@ -9,16 +9,16 @@ import io.myriad.apiserver.storage.WatchCursor.EventType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class RecentFramesTest {
-    private static final RecentFrames.Form JSON = new RecentFrames.Form(null, OutputFormat.JSON, true);
-    private static final RecentFrames.Form WEB_SOCKET = new RecentFrames.Form(null, OutputFormat.JSON, false);
+class FrameCacheTest {
+    private static final FrameCache.Form JSON = new FrameCache.Form(null, OutputFormat.JSON, true);
+    private static final FrameCache.Form WEB_SOCKET = new FrameCache.Form(null, OutputFormat.JSON, false);
 
     private final CachedObject object = new CachedObject("shop", "web-0", new byte[0], 7);
     private final ByteArraySink out = new ByteArraySink();
     private int encoded;
 
-    private void append(CachedObject of, EventType type, RecentFrames.Form form) {
-        RecentFrames.ofLoop().append(of, type, form, out, sink -> sink.write('0' + encoded++));
+    private void append(CachedObject of, EventType type, FrameCache.Form form) {
+        FrameCache.ofLoop().append(of, type, form, out, sink -> sink.write('0' + encoded++));
     }
 
     @Test

@@ -23,8 +23,8 @@ import io.myriad.apiserver.storage.ServerKeys;
  * it, a server counts only the connections it had in the previous round, and only servers that have renewed their keys
  * since.
  */
-public final class ConnectionBalance implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ConnectionBalance.class);
+public final class ConnectionBalancer implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ConnectionBalancer.class);
     private static final long ROUND_SECONDS = 10;
     /** The TTL of a server's key, which expires after two missed rounds. */
     private static final long EXPIRY_SECONDS = 30;
@@ -50,7 +50,7 @@ public final class ConnectionBalance implements AutoCloseable {
      * @param root the prefix of all keys, with a trailing slash
      * @param server a name that is unique to this server process
      */
-    public ConnectionBalance(KeyValueStore store, String root, String server) {
+    public ConnectionBalancer(KeyValueStore store, String root, String server) {
         this.servers = new ServerKeys(store, root + "myriad/apiservers/", server, EXPIRY_SECONDS);
         this.own = server;
     }
@@ -66,14 +66,14 @@ public final class ConnectionBalance implements AutoCloseable {
 
     /** Starts balancing these connections periodically. */
     public void start(Connections connections) {
-        timer.scheduleWithFixedDelay(() -> attempt(() -> turn(connections)), 0, ROUND_SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> attempt(() -> rebalance(connections)), 0, ROUND_SECONDS, TimeUnit.SECONDS);
     }
 
     private static void attempt(Isolated.Step step) {
         Isolated.run(log, "compare connections with other API servers", step);
     }
 
-    void turn(Connections connections) {
+    void rebalance(Connections connections) {
         int count = connections.count();
         long revision = servers.renew(Integer.toString(count).getBytes(StandardCharsets.US_ASCII));
         List<Integer> others = others(lastRevision);

@@ -40,16 +40,16 @@ import io.myriad.apiserver.storage.StoredKind;
  * <p>When events were lost, because the store compacted them during an outage or was restored from a backup, all caches
  * are reinitialized.
  */
-final class Feed implements AutoCloseable {
+final class StoreWatcher implements AutoCloseable {
     /** A watch cache that receives the events under one key prefix. Called on the writer thread. */
     interface Target {
         CacheCore core();
 
-        /** Reports that events were lost. The cache must relist once the watch is {@link Feed#live} again. */
-        void lost();
+        /** Reports that events were lost. The cache must relist once the watch is {@link StoreWatcher#live} again. */
+        void eventsLost();
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+    private static final Logger log = LoggerFactory.getLogger(StoreWatcher.class);
     private static final Backoff CONNECT_BACKOFF = new Backoff(50, 2_000);
     /** How long a read waits before it requests a progress notification, and then between further requests. */
     private static final long FIRST_PROGRESS_MILLIS = 5;
@@ -74,7 +74,7 @@ final class Feed implements AutoCloseable {
     private final Map<String, Target> targets = new HashMap<>();
     private final List<CacheCore> touched = new ArrayList<>();
     private long trimmedNanos = System.nanoTime();
-    private long progressAskedNanos = trimmedNanos;
+    private long progressRequestedNanos = trimmedNanos;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
@@ -84,7 +84,7 @@ final class Feed implements AutoCloseable {
      * @param root the prefix of all keys, with a trailing slash
      * @param memory the memory budget shared by the caches
      */
-    Feed(KeyValueStore store, String root, CacheMemory memory) {
+    StoreWatcher(KeyValueStore store, String root, CacheMemory memory) {
         this.store = store;
         this.root = root;
         this.memory = memory;
@@ -101,8 +101,8 @@ final class Feed implements AutoCloseable {
         return task -> {
             try {
                 writer.execute(task);
-            } catch (RejectedExecutionException ignored) {
-                LOG.debug("Dropped a task, the feed is closed");
+            } catch (RejectedExecutionException e) {
+                log.debug("Dropped a task, the feed is closed");
             }
         };
     }
@@ -125,13 +125,13 @@ final class Feed implements AutoCloseable {
         while (!closed) {
             try {
                 return question.get();
-            } catch (StatusException failure) {
-                LOG.warn("Failed to {} the store, retrying in {} ms: {}", purpose, waitMillis,
-                        failure.getMessage());
+            } catch (StatusException e) {
+                log.warn("Failed to {} the store, retrying in {} ms: {}", purpose, waitMillis,
+                        e.getMessage());
             }
             try {
                 Thread.sleep(waitMillis);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 return null;
             }
             waitMillis = CONNECT_BACKOFF.nextMillis(waitMillis);
@@ -244,9 +244,9 @@ final class Feed implements AutoCloseable {
                 touched.get(i).wake();
             }
             trim();
-        } catch (RuntimeException | Error broken) {
-            LOG.error("Failed to apply events up to revision {} (head {}), reinitializing all watch caches", complete,
-                    head, broken);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to apply events up to revision {} (head {}), reinitializing all watch caches", complete,
+                    head, e);
             lost("failed to apply an event");
         } finally {
             touched.clear();
@@ -282,8 +282,8 @@ final class Feed implements AutoCloseable {
         }
     }
 
-    private void lost(String why) {
-        LOG.warn("Lost events after revision {}, reinitializing all watch caches: {}", head, why);
+    private void lost(String reason) {
+        log.warn("Lost events after revision {}, reinitializing all watch caches: {}", head, reason);
         if (watch != null) {
             watch.close();
             watch = null;
@@ -294,8 +294,8 @@ final class Feed implements AutoCloseable {
             live = new CompletableFuture<>();
         }
         targets.values().forEach(target -> {
-            target.core().lost();
-            target.lost();
+            target.core().invalidate();
+            target.eventsLost();
         });
         start();
     }
@@ -359,12 +359,12 @@ final class Feed implements AutoCloseable {
                 }
                 long slice = Math.min(left, TimeUnit.MILLISECONDS.toNanos(sliceMillis));
                 if (advanced.awaitNanos(slice) <= 0) {
-                    writer().execute(this::askForProgress);
+                    writer().execute(this::requestProgress);
                     sliceMillis = NEXT_PROGRESS_MILLIS;
                 }
             }
             return true;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         } finally {
@@ -373,10 +373,10 @@ final class Feed implements AutoCloseable {
         }
     }
 
-    private void askForProgress() {
+    private void requestProgress() {
         long now = System.nanoTime();
-        if (watch != null && now - progressAskedNanos > PROGRESS_PAUSE_NANOS) {
-            progressAskedNanos = now;
+        if (watch != null && now - progressRequestedNanos > PROGRESS_PAUSE_NANOS) {
+            progressRequestedNanos = now;
             watch.requestProgress();
         }
     }

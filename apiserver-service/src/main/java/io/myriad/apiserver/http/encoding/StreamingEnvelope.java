@@ -11,7 +11,7 @@ import io.myriad.api.codec.Varints;
  * The protobuf envelope ({@code runtime.Unknown}) of one kind, written before and after a message so that large
  * messages are not copied. Immutable.
  */
-public final class OpenEnvelope {
+public final class StreamingEnvelope {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
     private static final int TYPE_META_FIELD = 1;
     private static final int API_VERSION_FIELD = 1;
@@ -23,7 +23,7 @@ public final class OpenEnvelope {
 
     private final byte[] head;
 
-    public OpenEnvelope(GroupVersionKind kind) {
+    public StreamingEnvelope(GroupVersionKind kind) {
         byte[] apiVersion = kind.apiVersion().getBytes(StandardCharsets.UTF_8);
         byte[] name = kind.kind().getBytes(StandardCharsets.UTF_8);
         ByteArraySink out = new ByteArraySink(64);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Determines the deletion propagation policy of an object, and the finalizers that make the garbage collector apply
  * it.
  */
-final class GarbagePolicy {
+final class DeletionPropagation {
     private static final String ORPHAN = "orphan";
     private static final String FOREGROUND = "foregroundDeletion";
     /** Resources whose default propagation policy is {@code Orphan}. */
@@ -18,7 +18,7 @@ final class GarbagePolicy {
     /** Kinds that never have dependents. */
     private static final Set<String> WITHOUT_DEPENDENTS = Set.of("events", "events.events.k8s.io");
 
-    private GarbagePolicy() {}
+    private DeletionPropagation() {}
 
     /** Returns the finalizers of an object that is deleted with these options. */
     static List<String> finalizers(String groupResource, List<String> current, DeleteOptions options) {

@@ -15,7 +15,7 @@ import io.myriad.apiserver.admission.AdmissionPlugin;
  * @param pods the flags that concern pods
  * @param settings the admission configuration file
  */
-public record PluginChoice(Collection<String> enabled, Collection<String> disabled, PodSettings pods,
+public record PluginSelection(Collection<String> enabled, Collection<String> disabled, PodSettings pods,
         AdmissionSettings settings) {
     /**
      * The admission flags that concern pods.

@@ -33,8 +33,8 @@ import io.myriad.apiserver.storage.ObjectStorage;
  * {@code Dangling} condition of FlowSchemas whose priority level is missing. Several API servers may run it
  * concurrently.
  */
-public final class ConfigurationFollower implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ConfigurationFollower.class);
+public final class FlowConfigController implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(FlowConfigController.class);
     public static final GroupVersionResource SCHEMAS = new GroupVersionResource(FlowConfiguration.GROUP, "v1",
             "flowschemas");
     public static final GroupVersionResource LEVELS = new GroupVersionResource(FlowConfiguration.GROUP, "v1",
@@ -59,7 +59,7 @@ public final class ConfigurationFollower implements AutoCloseable {
      * @param schemas the storage of {@link #SCHEMAS}
      * @param levels the storage of {@link #LEVELS}
      */
-    public ConfigurationFollower(FlowControl control, ObjectStorage schemas, ObjectStorage levels, ObjectLookup lookup,
+    public FlowConfigController(FlowControl control, ObjectStorage schemas, ObjectStorage levels, ObjectLookup lookup,
             ObjectWriter writer, InstantSource clock) {
         this.control = control;
         this.lookup = lookup;

@@ -33,7 +33,7 @@ import io.myriad.apiserver.storage.testing.InMemoryStore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ConfigurationFollowerTest {
+class FlowConfigControllerTest {
     private static final String SCHEMA = "{\"metadata\":{\"name\":\"s\"},\"spec\":{\"priorityLevelConfiguration\":{\"name\":\"%s\"}},\"status\":%s}";
     private static final String SAID = "{\"conditions\":[%s]}";
 
@@ -74,11 +74,11 @@ class ConfigurationFollowerTest {
             if (failNextList.getAndSet(false)) {
                 throw new StackOverflowError();
             }
-            return (resource.equals(ConfigurationFollower.SCHEMAS) ? schemas : levels)
+            return (resource.equals(FlowConfigController.SCHEMAS) ? schemas : levels)
                     .list(new ObjectStorage.ListQuery(
                             new Selection("", LabelSelector.everything(), FieldSelector.everything()), "0",
                             ObjectStorage.VersionMatch.UNSET, 0, ""))
-                    .items().stream().map(ConfigurationFollowerTest::read).toList();
+                    .items().stream().map(FlowConfigControllerTest::read).toList();
         }
     };
 
@@ -124,7 +124,7 @@ class ConfigurationFollowerTest {
 
     @Test
     void tellsWhetherTheLevelIsThere() throws Exception {
-        try (ConfigurationFollower conditions = new ConfigurationFollower(control, schemas, levels, lookup, writer,
+        try (FlowConfigController conditions = new FlowConfigController(control, schemas, levels, lookup, writer,
                 InstantSource.fixed(Instant.parse("2026-03-01T10:00:00.5Z")))) {
             CachedObject written = schemas.create("", "s", schema("gold", "{}"), 0);
             conditions.start();
@@ -155,7 +155,7 @@ class ConfigurationFollowerTest {
         schemas.create("", "bad", "{\"metadata\":{\"name\":\"bad\"}}".getBytes(StandardCharsets.UTF_8), 0);
         schemas.create("", "s", schema("gold", "{}"), 0);
         failNextList.set(true);
-        try (ConfigurationFollower conditions = new ConfigurationFollower(control, schemas, levels, lookup, writer,
+        try (FlowConfigController conditions = new FlowConfigController(control, schemas, levels, lookup, writer,
                 InstantSource.system())) {
             conditions.start().get(20, TimeUnit.SECONDS);
             assertThat(next().path("reason").asString()).isEqualTo("NotFound");

@@ -16,7 +16,7 @@ import io.myriad.apiserver.storage.WatchCursor.EventType;
  * A per-event-loop cache of recently encoded watch events. Watches that wait for the same event are served one after
  * the other, so an event for a thousand of them is encoded twice per loop and then copied.
  */
-final class RecentFrames {
+final class FrameCache {
     /** The encoding parameters that watches must have in common to share a frame. */
     record Form(ServedResource resource, OutputFormat format, boolean delimited) {
         private boolean isSame(Form other) {
@@ -29,19 +29,19 @@ final class RecentFrames {
 
     private static final int SIZE = 16;
     private static final int MAX_FRAME_BYTES = 64 << 10;
-    private static final FastThreadLocal<RecentFrames> OF_LOOP = new FastThreadLocal<>() {
+    private static final FastThreadLocal<FrameCache> OF_LOOP = new FastThreadLocal<>() {
         @Override
-        protected RecentFrames initialValue() {
-            return new RecentFrames();
+        protected FrameCache initialValue() {
+            return new FrameCache();
         }
     };
 
     private final @Nullable Frame[] frames = new Frame[SIZE];
 
-    private RecentFrames() {}
+    private FrameCache() {}
 
     /** Returns the cache of the current event loop. */
-    static RecentFrames ofLoop() {
+    static FrameCache ofLoop() {
         return OF_LOOP.get();
     }
 
