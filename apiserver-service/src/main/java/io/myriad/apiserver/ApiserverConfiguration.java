@@ -44,7 +44,7 @@ public final class ApiserverConfiguration {
         return new ApiserverService(storages, compaction, admission, server, hooks, advertisement, health);
     }
 
-    /** As upstream's, the server is not ready without the store. */
+    /** As in kube-apiserver, the server is not ready while the store is unavailable. */
     @Bean
     Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe) {
         return new Readiness(() -> {

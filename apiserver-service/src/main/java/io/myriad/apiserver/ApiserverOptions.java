@@ -18,18 +18,18 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
 /**
  * The validated settings of the API server, which {@link ApiserverOptionsConfiguration} derives from its properties.
  *
- * @param store how to reach the store
- * @param serving the listening socket and its limits
- * @param authentication how users are told apart
- * @param authorization which authorizers are asked, in order
- * @param admission which admission plugins run
- * @param services what Services may have
- * @param api what the API offers
- * @param verbosity 0 for events that matter in the log; from 4 each failed request, from 6 each request
- * @param audit which requests are recorded, and where
- * @param kubelets how kubelets are reached
- * @param aggregation how requests are passed on to extension API servers
- * @param flags all flags with their values, to be shown
+ * @param store the connection to the store
+ * @param serving the secure port and its limits
+ * @param authentication the authenticators
+ * @param authorization the authorization modes, in order
+ * @param admission the admission plugins
+ * @param services the cluster IP and node port ranges
+ * @param api the enabled APIs and their settings
+ * @param verbosity the log verbosity; 4 logs failed requests, 6 all requests
+ * @param audit the audit policy and backends
+ * @param kubelets the connection to kubelets
+ * @param aggregation the connection to extension API servers
+ * @param flags all flags with their values, for {@code /flagz}
  */
 public record ApiserverOptions(Store store, Serving serving, Authentication authentication,
         List<AuthorizationMode> authorization, Admission admission, Services services, Api api, int verbosity,
@@ -38,37 +38,37 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
 
     /**
      * @param servers the store's client URLs
-     * @param overrides stores of single resources: {@code group/resource} to URLs
-     * @param caFile trusts the store's certificate, or null
-     * @param certFile presented to the store, or null
+     * @param overrides per-resource stores: {@code group/resource} to URLs
+     * @param caFile the CA bundle for the store's certificate, or null
+     * @param certFile the client certificate, or null
      * @param keyFile the key of {@code certFile}, or null
-     * @param prefix of all keys
-     * @param compactionInterval how often history is compacted, zero for never
-     * @param initializationTimeout how long a starting server waits for it
-     * @param encryption says which values are encrypted, or null
-     * @param reloadsEncryption whether that file is read again when it has changed
+     * @param prefix the prefix of all keys
+     * @param compactionInterval the compaction interval, zero for never
+     * @param initializationTimeout the timeout for reaching the store at startup
+     * @param encryption the encryption configuration file, or null
+     * @param reloadsEncryption whether that file is reloaded when it changes
      */
     public record Store(List<URI> servers, Map<String, List<URI>> overrides, @Nullable Path caFile,
             @Nullable Path certFile, @Nullable Path keyFile, String prefix, Duration compactionInterval,
             Duration initializationTimeout, @Nullable Path encryption, boolean reloadsEncryption) {}
 
     /**
-     * @param bindAddress what to listen on
+     * @param bindAddress the address to listen on
      * @param securePort the port, 0 for any free one
-     * @param advertiseAddress where the rest of the cluster reaches this server
-     * @param advertisePort the port there, 0 for the one that is found free
-     * @param certFile the server's certificate chain, or null to make one
+     * @param advertiseAddress the address advertised to the cluster
+     * @param advertisePort the advertised port, 0 for the bound one
+     * @param certFile the serving certificate chain, or null to generate a self-signed one
      * @param keyFile the key of {@code certFile}, or null
-     * @param namedCertificates certificates for some clients
-     * @param certDirectory where a certificate made here is kept
-     * @param maxRequestsInFlight reading requests served at the same time
-     * @param maxMutatingRequestsInFlight writing requests served at the same time
-     * @param priorityAndFairness whether priority levels share the sum of both
-     * @param requestTimeout how long a request that is no watch may take
-     * @param minRequestTimeout the shortest duration of a watch whose client names none; the longest is twice that
-     * @param goAwayChance how likely a request makes the server ask its HTTP/2 client to connect again
-     * @param maxStreams concurrent streams of an HTTP/2 connection
-     * @param shutdownDelay how long requests are served after readiness ended
+     * @param namedCertificates the SNI certificates
+     * @param certDirectory the directory for the self-signed certificate
+     * @param maxRequestsInFlight the limit for non-mutating requests in flight
+     * @param maxMutatingRequestsInFlight the limit for mutating requests in flight
+     * @param priorityAndFairness whether priority levels share the sum of both limits
+     * @param requestTimeout the timeout for requests that are not long-running
+     * @param minRequestTimeout the minimum timeout of a watch that specifies none; the maximum is twice that
+     * @param goAwayChance the probability that an HTTP/2 request triggers a GOAWAY
+     * @param maxStreams the maximum number of concurrent streams per HTTP/2 connection
+     * @param shutdownDelay how long requests are still served after readiness starts failing
      */
     public record Serving(InetAddress bindAddress, int securePort, InetAddress advertiseAddress, int advertisePort,
             @Nullable Path certFile, @Nullable Path keyFile, List<NamedCertificate> namedCertificates,
@@ -82,28 +82,28 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
     }
 
     /**
-     * @param certFile a certificate chain
-     * @param keyFile its key
-     * @param names for clients that ask for these names, or come to these addresses; the certificate's names if empty
+     * @param certFile an SNI certificate chain
+     * @param keyFile its private key
+     * @param names the host names or local addresses that select it; the certificate's own names if empty
      */
     public record NamedCertificate(Path certFile, Path keyFile, List<String> names) {}
 
     /**
      * @param anonymous whether requests without credentials get the anonymous user rather than 401
-     * @param anonymousGiven whether a flag says so beside the configuration file, which then must not
-     * @param clientCaFile authorities of client certificates, or null
-     * @param tokenFile static tokens, or null
-     * @param issuers issuers of service account tokens, the first one signs
-     * @param verificationKeyFiles keys that verify service account tokens
+     * @param anonymousGiven whether {@code --anonymous-auth} was set, which the configuration file then must not do
+     * @param clientCaFile the CA bundle for client certificates, or null
+     * @param tokenFile the static token file, or null
+     * @param issuers the service account issuers; the first is used for new tokens
+     * @param verificationKeyFiles the keys that verify service account tokens
      * @param signingKeyFile the key that signs service account tokens, or null
-     * @param audiences what tokens must be meant for
-     * @param jwksUri where the key set is published, or null for this server
-     * @param maxTokenLifetime the longest validity of a token issued here, zero for no limit
-     * @param extendTokens whether projected tokens are issued for a year so that old clients survive
-     * @param frontProxy the trusted proxy that names users in headers, or null
-     * @param bootstrapTokens whether tokens with which nodes join are accepted
-     * @param configuration issuers whose tokens are accepted, or null
-     * @param oidc one such issuer, or null
+     * @param audiences the accepted token audiences
+     * @param jwksUri the published JWKS URI, or null for this server's
+     * @param maxTokenLifetime the maximum lifetime of issued tokens, zero for no limit
+     * @param extendTokens whether automatically mounted tokens are extended to a year
+     * @param frontProxy the request header authentication, or null
+     * @param bootstrapTokens whether bootstrap tokens are accepted
+     * @param configuration the authentication configuration file, or null
+     * @param oidc the {@code --oidc-*} flags, or null
      */
     public record Authentication(boolean anonymous, boolean anonymousGiven,
             @Nullable Path clientCaFile, @Nullable Path tokenFile,
@@ -113,25 +113,25 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
             AuthenticationConfiguration.@Nullable Flags oidc) {}
 
     /**
-     * @param clientCaFile authorities of the proxy's certificate
-     * @param allowedNames common names of its certificate, empty for any
-     * @param userHeaders headers with the user's name, the first that is there counts
-     * @param uidHeaders headers with the user's uid
-     * @param groupHeaders headers with groups
-     * @param extraPrefixes prefixes of headers with further facts
+     * @param clientCaFile the CA bundle for the proxy's client certificate
+     * @param allowedNames the allowed common names of that certificate, empty for any
+     * @param userHeaders the headers with the user name; the first one present wins
+     * @param uidHeaders the headers with the user's UID
+     * @param groupHeaders the headers with the groups
+     * @param extraPrefixes the prefixes of headers with extra attributes
      */
     public record FrontProxy(Path clientCaFile, List<String> allowedNames, List<String> userHeaders,
             List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {}
 
-    /** Authorizers. */
+    /** The values of {@code --authorization-mode}. */
     public enum AuthorizationMode {
-        /** Permits everything. */
+        /** Allows all requests. */
         ALWAYS_ALLOW("AlwaysAllow"),
-        /** Refuses everything. */
+        /** Denies all requests. */
         ALWAYS_DENY("AlwaysDeny"),
-        /** Permits kubelets what concerns their own node. */
+        /** Allows kubelets to access the objects related to their own node. */
         NODE("Node"),
-        /** Roles and bindings. */
+        /** Role-based access control. */
         RBAC("RBAC");
 
         private final String text;
@@ -140,19 +140,19 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
             this.text = text;
         }
 
-        /** The name as the flag has it. */
+        /** Returns the mode's name in {@code --authorization-mode}. */
         public String text() {
             return text;
         }
     }
 
     /**
-     * @param enabled plugins on top of the default ones
-     * @param disabled default plugins that do not run
+     * @param enabled the plugins enabled in addition to the default ones
+     * @param disabled the default plugins that are disabled
      * @param privileged whether containers may be privileged
-     * @param notReadySeconds how long pods stay on a node that is not ready
-     * @param unreachableSeconds how long pods stay on a node that is out of reach
-     * @param settings what plugins are told, or null
+     * @param notReadySeconds the default {@code tolerationSeconds} for the not-ready taint
+     * @param unreachableSeconds the default {@code tolerationSeconds} for the unreachable taint
+     * @param settings the admission configuration file, or null
      */
     public record Admission(List<String> enabled, List<String> disabled, boolean privileged, long notReadySeconds,
             long unreachableSeconds, @Nullable Path settings) {}
@@ -168,27 +168,27 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
         }
     }
 
-    /** How the {@code kubernetes} Service learns of this server. */
+    /** How the endpoints of the {@code kubernetes} Service are maintained. */
     public enum EndpointReconciler {
-        /** Each server renews a lease and the endpoints are the servers with a live one. */
+        /** Each server renews a lease, and the endpoints are the servers with an unexpired one. */
         LEASE,
-        /** The endpoints are left alone. */
+        /** The endpoints are not reconciled. */
         NONE
     }
 
     /**
-     * @param eventTtl how long Events are kept
-     * @param runtimeConfig group versions and resources switched on or off
-     * @param endpointReconciler how the {@code kubernetes} Service learns of this server
-     * @param bootstrapObjectsFile objects of this installation that are made at the first start, or null
+     * @param eventTtl the time to live of Events
+     * @param runtimeConfig the enabled and disabled group versions and resources
+     * @param endpointReconciler the reconciler of the {@code kubernetes} Service's endpoints
+     * @param bootstrapObjectsFile a file with additional objects to create at startup, or null
      */
     public record Api(Duration eventTtl, Map<String, Boolean> runtimeConfig,
             EndpointReconciler endpointReconciler, @Nullable Path bootstrapObjectsFile) {}
 
     /**
-     * @param certificate shows extension API servers that this server may name users, or null
+     * @param certificate the front proxy client certificate for extension API servers, or null
      * @param key the key of {@code certificate}, or null
-     * @param simulatedMetrics whether the usage of simulated pods is served while no server is registered for metrics
+     * @param simulatedMetrics whether the metrics API is served for simulated pods while no metrics server is available
      */
     public record Aggregation(@Nullable Path certificate, @Nullable Path key, boolean simulatedMetrics) {}
 }

@@ -45,13 +45,14 @@ final class ApiserverService implements Service {
         admission.start();
         compaction.start();
         BooleanSupplier hasPeers = advertisement.join();
-        // Clients can use the other servers while this one fills its caches. The only server must accept them at once.
+        // With peers, warm all caches first, since clients can use the other servers. A single server starts serving
+        // sooner.
         if (hasPeers.getAsBoolean()) {
             storages.warm(CACHE_TIMEOUT, hasPeers);
         }
         server.start();
         Bootstrap objects = hooks.beforeReady(server.port());
-        // Nodes, controllers and schedulers all begin with pods, and their requests would only delay that cache.
+        // Warm the pod cache first: kubelets, controllers and schedulers all list pods, which would only delay it.
         storages.warm(Objects.requireNonNull(Schema.builtin().resource(PODS)), CACHE_TIMEOUT);
         health.started();
         hooks.afterReady(objects);

@@ -18,7 +18,7 @@ import io.myriad.files.TextFile;
 final class ClientTrust {
     private ClientTrust() {}
 
-    /** Empty when the server takes no client certificates. */
+    /** Returns the ConfigMap's data; empty if the server accepts no client certificates. */
     static Map<String, String> of(ApiserverOptions.Authentication authentication) {
         Map<String, String> data = new TreeMap<>();
         try {

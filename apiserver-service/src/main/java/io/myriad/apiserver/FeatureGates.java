@@ -11,15 +11,16 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /**
- * What feature gates say about this server. Its behaviour is fixed, so a gate may only be set to upstream's default, or to what is
- * true here; anything else is refused rather than silently ignored. Names, defaults and stages are in {@code feature-gates.txt}.
+ * The feature gates of this server. Its behavior is fixed, so a gate may only be set to upstream's default or to its
+ * actual value here; other values are rejected rather than silently ignored. Names, defaults and stages are in
+ * {@code feature-gates.txt}.
  */
 final class FeatureGates {
     private static final String FILE = "feature-gates.txt";
     private static final String COMPONENT = "kube:";
-    /** What this server does otherwise than upstream's by default. */
+    /** The gates whose value here differs from upstream's default. */
     private static final Map<String, Boolean> DIFFERENT = Map.of("APIServerIdentity", false, "APIServerTracing", false);
-    /** Gates that are gone, and what they said in the end. */
+    /** Gates that upstream has removed. */
     private static final List<String> FORMER = List.of("ConsistentListFromCache", "OrderedNamespaceDeletion",
             "ResilientWatchCacheInitialization", "RetryGenerateName", "ServerSideApply", "ServerSideFieldValidation",
             "StreamingCollectionEncodingToJSON", "StreamingCollectionEncodingToProtobuf", "WatchBookmark");
@@ -44,7 +45,7 @@ final class FeatureGates {
         });
     }
 
-    /** Shows what is on, as upstream does. */
+    /** Registers the metric {@code kubernetes_feature_enabled} for each gate. */
     static void show(MeterRegistry registry) {
         Properties defaults = new Properties();
         read(defaults);

@@ -14,13 +14,13 @@ import java.util.List;
  * route, as in kube-apiserver. Only reads system tables; no packet is sent.
  */
 final class HostAddress {
-    /** Where Linux lists its routes; absent elsewhere, and the first interface counts. */
+    /** The Linux routing table. On other systems it is absent, and the first interface is used. */
     static final Path ROUTES = Path.of("/proc/net/route");
     private static final String DEFAULT_DESTINATION = "00000000";
 
     private HostAddress() {}
 
-    /** The address itself, unless it stands for all addresses. */
+    /** Returns the address to advertise: the given one, unless it is the wildcard address. */
     static InetAddress advertised(InetAddress address, Path routes) {
         if (!address.isAnyLocalAddress()) {
             return address;
@@ -30,7 +30,7 @@ final class HostAddress {
                 .orElse(found.isEmpty() ? InetAddress.getLoopbackAddress() : found.getFirst());
     }
 
-    /** Whether this machine has no such address, so that something else listens there, such as a load balancer. */
+    /** Whether the address is not local to this machine, as for a load balancer. */
     static boolean isForwarded(InetAddress address) {
         try {
             return NetworkInterface.getByInetAddress(address) == null;
@@ -39,7 +39,7 @@ final class HostAddress {
         }
     }
 
-    /** What others can reach, the addresses of the named interface first. */
+    /** Returns the externally reachable addresses of this machine, those of the named interface first. */
     private static List<InetAddress> addresses(String first) {
         List<InetAddress> preferred = new ArrayList<>();
         List<InetAddress> others = new ArrayList<>();

@@ -54,7 +54,7 @@ final class PostStartHooks implements AutoCloseable {
         this.retry = new StartupRetry(options.store().initializationTimeout());
     }
 
-    /** Syncs the caches that decide about requests, and creates the bootstrap objects. */
+    /** Syncs the caches that request handling depends on, and creates the bootstrap objects. */
     Bootstrap beforeReady(int port) throws IOException {
         List<AddressRange> ranges = options.services().ranges();
         Bootstrap objects = new Bootstrap(lookup, writer,

@@ -26,7 +26,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 
-/** The ways in which requests authenticate, as the options say. */
+/** Builds the chain of authenticators from the options. */
 final class RequestAuthentication implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RequestAuthentication.class);
 
@@ -36,9 +36,7 @@ final class RequestAuthentication implements AutoCloseable {
     private final @Nullable ServiceAccountTokens tokens;
     private final Authenticator authenticator;
 
-    /**
-     * @param server the server's address, by which metrics name it
-     */
+    /** @param server the server's address, which identifies it in metrics */
     RequestAuthentication(ApiserverOptions.Authentication options, String server, ObjectLookup lookup,
             InstantSource clock, MeterRegistry metrics) throws IOException {
         this.options = options;
@@ -68,7 +66,7 @@ final class RequestAuthentication implements AutoCloseable {
         this.authenticator = new AuthenticatorChain(authenticators, anonymous);
     }
 
-    /** Tokens of service accounts; null without a key to sign them. */
+    /** Returns the issuer and verifier of service account tokens; null without a signing key. */
     @Nullable
     ServiceAccountTokens tokens() {
         return tokens;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parts that have to be closed, last one first. One that fails does not keep the others open. */
+/** Components that are closed in reverse order. A failure to close one does not prevent closing the others. */
 final class RunningParts implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RunningParts.class);
 

@@ -38,7 +38,7 @@ final class ServerCertificates implements AutoCloseable {
         return files;
     }
 
-    /** The certificates that a file has now. */
+    /** Returns a supplier of the current certificates in a CA file. */
     Supplier<List<X509Certificate>> authorities(@Nullable Path file) throws IOException {
         return file == null
                 ? List::of
@@ -46,7 +46,9 @@ final class ServerCertificates implements AutoCloseable {
                         log::info, log::warn));
     }
 
-    /** TLS from the given files, or from a certificate made here and kept in the certificate directory. */
+    /**
+     * Returns the TLS context for the configured files, or for a self-signed certificate in the certificate directory.
+     */
     Supplier<SslContext> serving() throws IOException {
         Path givenCertificate = options.serving().certFile();
         Path givenKey = options.serving().keyFile();

@@ -25,8 +25,8 @@ final class ServerHealth {
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     /**
-     * @param storeAnswers whether the store can be read
-     * @param keysAnswer whether all key management plugins work, or null where there can be none
+     * @param storeAnswers whether the store is readable
+     * @param keysAnswer whether all KMS plugins are healthy, or null if none can be configured
      */
     HealthChecks checks(BooleanSupplier storeAnswers, @Nullable BooleanSupplier keysAnswer) {
         List<String> names = new ArrayList<>(List.of("ping", "log", "etcd", "etcd-readiness"));
@@ -42,7 +42,7 @@ final class ServerHealth {
                 .set("informer-sync", Scope.ONLY_READY, bootstrapped::isDone)
                 .set("shutdown", Scope.ONLY_READY, () -> !stopping.get());
         if (keysAnswer != null) {
-            // A new process would not mend a plugin.
+            // Not a liveness check: restarting the server would not fix a KMS plugin.
             checks.set(KEYS, Scope.NOT_LIVE, keysAnswer);
         }
         BOOTSTRAP_HOOKS.forEach(name -> checks.set(name, Scope.EVERYWHERE, bootstrapped::isDone));
@@ -53,7 +53,7 @@ final class ServerHealth {
         bootstrapped.complete(null);
     }
 
-    /** Done once all is there to serve. */
+    /** Returns a future that completes when startup has finished. */
     Future<Void> whenStarted() {
         return bootstrapped;
     }

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.StatusException;
 
 /**
- * How a starting server waits for its store.
+ * Waits for the store and retries store operations during startup.
  *
- * @param limit how long without progress
+ * @param limit the maximum time without progress
  */
 record StartupRetry(Duration limit) {
     private static final Logger log = LoggerFactory.getLogger(StartupRetry.class);
     private static final long RETRY_MILLIS = 200;
 
-    /** Waits until something has been read from the store. */
+    /** Waits for an initial sync from the store. */
     void await(Future<?> filled, String what) {
         try {
             filled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -35,7 +35,9 @@ record StartupRetry(Duration limit) {
         }
     }
 
-    /** Tries until it succeeds or makes no progress: on a busy machine much succeeds slowly, and some not at once. */
+    /**
+     * Retries an action until it succeeds or stops making progress, since a loaded machine may need several attempts.
+     */
     void retry(Runnable action, IntSupplier progress) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 
 import io.myriad.apiserver.cache.Storages;
 
-/** Schedules the compaction of the store, which the API servers take turns at. */
+/** Schedules the compaction of the store, which is coordinated among the API servers. */
 @Component
 record StoreCompaction(ApiserverOptions options, Stores stores, Storages storages, InstantSource clock) {
     void start() {

@@ -14,11 +14,11 @@ import io.myriad.apiserver.storage.KeyValueStore;
  */
 final class StoreProbe {
     /** Upstream's {@code --etcd-healthcheck-timeout}. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final KeyValueStore store;
     private CompletableFuture<Boolean> request = CompletableFuture.completedFuture(false);
-    /** The request's answer, or no when it is late. */
+    /** The result of the request, or false if it timed out. */
     private CompletableFuture<Boolean> answer = request;
 
     StoreProbe(KeyValueStore store) {
@@ -33,7 +33,7 @@ final class StoreProbe {
         if (request.isDone()) {
             CompletableFuture<Boolean> sent = new CompletableFuture<>();
             request = sent;
-            answer = sent.copy().completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            answer = sent.copy().completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             Thread.ofVirtual().name("store-probe").start(() -> sent.complete(isThere()));
         }
         return answer;

@@ -27,12 +27,12 @@ import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.certificates.Reloaded;
 
-/** Connects to the store, and to those that some resources have of their own; encrypts what the configuration names. */
+/** Connects to the main store and to per-resource stores, and applies the encryption configuration. */
 final class Stores implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Stores.class);
 
     private final ApiserverOptions.Store options;
-    /** The resource that a key belongs to; asked for encryption only. */
+    /** Maps a key to its group resource; used only for encryption. */
     private final Function<String, @Nullable String> resources;
     private final MeterRegistry metrics;
     private final RunningParts parts = new RunningParts();
@@ -47,17 +47,17 @@ final class Stores implements AutoCloseable {
         this.resources = encryption == null ? key -> null : keys.resources(schema);
     }
 
-    /** The store of all resources without one of their own; nothing is encrypted. */
+    /** Returns the main store, without encryption. */
     EtcdStore main() {
         return main;
     }
 
-    /** The same store for objects. */
+    /** Returns the main store with encryption at rest, for API objects. */
     KeyValueStore objects() {
         return encrypted(main);
     }
 
-    /** Connects to the stores that resources have of their own, by resource. */
+    /** Connects to the per-resource stores of {@code --etcd-servers-overrides}, by resource. */
     Map<String, KeyValueStore> overrides() throws IOException {
         Map<String, KeyValueStore> stores = new HashMap<>();
         int number = 0;
@@ -72,11 +72,11 @@ final class Stores implements AutoCloseable {
         return stores;
     }
 
-    /** Whether the plugins for keys are healthy; null if there can be none. */
+    /** Returns the health check of the KMS plugins; null if none can be configured. */
     @Nullable
     BooleanSupplier keyPlugins() {
         Supplier<EncryptionConfiguration> configuration = encryption;
-        // A file that is read again may name plugins later.
+        // With automatic reload, the configuration may gain KMS plugins later.
         return configuration == null || !options.reloadsEncryption() && !configuration.get().hasPlugins()
                 ? null
                 : () -> configuration.get().pluginsAreHealthy();

@@ -50,7 +50,7 @@ class StoreProbeTest {
                 assertThat(probe.answers()).isFalse();
             }
             assertThat(Duration.ofNanos(System.nanoTime() - start)).as("checks do not add up")
-                    .isLessThan(StoreProbe.PATIENCE.multipliedBy(CHECKS / 2));
+                    .isLessThan(StoreProbe.TIMEOUT.multipliedBy(CHECKS / 2));
         } finally {
             end.countDown();
             holder.join();

@@ -13,14 +13,14 @@ import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.apiserver.storage.StoredKind;
 
 /**
- * The state of one resource's cache and the only code that changes it. Except for the accessors, everything runs on
- * the writer thread of {@link StoreWatcher}; readers use the published snapshot.
+ * The state of one resource's cache and the only code that changes it. Except for the accessors, everything runs on the
+ * writer thread of {@link StoreWatcher}; readers use the published snapshot.
  *
- * <p>Phases: EMPTY, events are dropped; LOADING, objects are being read from the store and events are buffered;
- * READY, events are applied. {@link #invalidate} returns to EMPTY from both.
+ * <p>Phases: EMPTY, events are dropped; LOADING, objects are being read from the store and events are buffered; READY,
+ * events are applied. {@link #invalidate} returns to EMPTY from both.
  *
- * <p>For each batch of events {@link StoreWatcher} calls {@link #receive} for every event, then {@link #publish}, and, once
- * it has advanced its head, {@link #wake}.
+ * <p>For each batch of events {@link StoreWatcher} calls {@link #receive} for every event, then {@link #publish}, and,
+ * once it has advanced its head, {@link #wake}.
  */
 final class CacheCore {
     private enum Phase {

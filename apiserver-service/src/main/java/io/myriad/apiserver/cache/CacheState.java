@@ -4,7 +4,8 @@ package io.myriad.apiserver.cache;
  * The published snapshot of a cache.
  *
  * @param tree the objects
- * @param revision the revision of {@code tree}; later revisions may have the same objects, see {@link StoreWatcher#head}
+ * @param revision the revision of {@code tree}; later revisions may have the same objects, see
+ *         {@link StoreWatcher#head}
  * @param sequence the number of the last event that {@code tree} includes
  * @param epoch incremented on every initialization; events of different epochs are not contiguous
  * @param ready false before the cache is initialized and while it is being reinitialized

@@ -29,10 +29,10 @@ import io.myriad.apiserver.storage.WatchCursor;
 /**
  * The watch cache of one resource: reads are served from memory, writes go to the store.
  *
- * <p>A linearizable read asks the store for its current revision, waits until {@link StoreWatcher} has delivered all events
- * up to it, and reads the latest snapshot. A read therefore sees every write that completed before it began. The
- * cache is initialized on first use. Until then, and while it is being reinitialized, requests wait for a limited
- * time; single objects and first pages are read from the store, other requests are answered with 429.
+ * <p>A linearizable read asks the store for its current revision, waits until {@link StoreWatcher} has delivered all
+ * events up to it, and reads the latest snapshot. A read therefore sees every write that completed before it began. The
+ * cache is initialized on first use. Until then, and while it is being reinitialized, requests wait for a limited time;
+ * single objects and first pages are read from the store, other requests are answered with 429.
  */
 final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WatchCache.class);
