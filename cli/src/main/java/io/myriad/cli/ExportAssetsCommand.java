@@ -25,7 +25,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * their own control plane.
  */
 final class ExportAssetsCommand implements Action {
-    /** The working directory is that of a user's test, whose {@code application.yaml} is not meant for these programs. */
+    /**
+     * The working directory is that of a user's test, whose {@code application.yaml} is not meant for these programs.
+     */
     private static final String NO_LOCAL_CONFIGURATION = "-Dspring.config.location=optional:classpath:/";
 
     private static final Map<String, ServiceKind> PROGRAMS = Map.of("etcd", ServiceKind.STORE, "kube-apiserver",

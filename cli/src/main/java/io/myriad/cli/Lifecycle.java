@@ -246,9 +246,9 @@ final class Lifecycle {
             String problem = "";
             try {
                 ready = NodeCount.of(client).ready();
-            } catch (StatusException | TransportException unanswered) {
+            } catch (StatusException | TransportException e) {
                 // A busy API server responds late, or closes connections with a slow handshake.
-                problem = " (" + unanswered.getMessage() + ")";
+                problem = " (" + e.getMessage() + ")";
             }
             if (ready >= wanted) {
                 return;
@@ -334,7 +334,7 @@ final class Lifecycle {
             user.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException notMade) {
+        } catch (ExecutionException e) {
             // The certificate is no longer needed.
         }
         // No grace period: the data is deleted anyway.

@@ -50,7 +50,7 @@ final class SurplusNodes {
         }
         try {
             return Integer.parseInt(node.substring(Cluster.NODE_NAME_PREFIX.length())) >= first;
-        } catch (NumberFormatException notOurs) {
+        } catch (NumberFormatException e) {
             return false;
         }
     }

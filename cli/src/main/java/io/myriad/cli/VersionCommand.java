@@ -2,7 +2,7 @@ package io.myriad.cli;
 
 import picocli.CommandLine.ParseResult;
 
-/** {@code version}. */
+/** {@code version}: prints the versions of Myriad and of the Kubernetes API. */
 final class VersionCommand implements Action {
     /** The Kubernetes version whose API the servers implement. */
     private static final String KUBERNETES_VERSION = "v1.37";

@@ -42,7 +42,7 @@ import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.CommandEnds;
+import io.myriad.hollow.core.CommandOutcomes;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeApi;
 import io.myriad.hollow.core.NodeInput;
@@ -449,7 +449,7 @@ final class ApiNodeWriter implements NodeApi {
 
     @Override
     public Future<?> runCommands(int node, String namespace, PodCommands commands) {
-        CompletableFuture<CommandEnds> run = programs.submit(namespace, slot -> commands.run(slot::checkpoint));
+        CompletableFuture<CommandOutcomes> run = programs.submit(namespace, slot -> commands.run(slot::checkpoint));
         run.whenCompleteAsync((ends, error) -> {
             if (error == null) {
                 loop.accept(new NodeInput.CommandsRun(node, commands.key(), ends, ""));

@@ -6,8 +6,8 @@ import io.myriad.hollow.core.NodeProfile;
 
 /**
  * The validated settings of the simulated nodes. To change the number of nodes, the process is restarted with another
- * {@code --nodes}: it adopts existing nodes with their running pods and registers new ones. Nodes beyond the number stop
- * reporting, like machines that were switched off, until their Node objects are deleted.
+ * {@code --nodes}: it adopts existing nodes with their running pods and registers new ones. Nodes beyond the number
+ * stop reporting, like machines that were switched off, until their Node objects are deleted.
  *
  * @param separateConnections whether each node has a connection of its own
  * @param profile the properties that all nodes share

@@ -32,7 +32,7 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.model.storage.ClaimSpec;
 import io.myriad.model.storage.PersistentVolume;
 import io.myriad.model.storage.PersistentVolumeClaim;
-import io.myriad.scheduler.core.VolumeNeeds;
+import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
 import io.myriad.scheduler.extender.HttpExtenders;
@@ -95,7 +95,7 @@ final class ApiPodWriter implements PodWriter {
     // ---- bindings
 
     @Override
-    public int room() {
+    public int availableBindings() {
         return BINDINGS_MAX - bindings.get();
     }
 
@@ -122,13 +122,13 @@ final class ApiPodWriter implements PodWriter {
     }
 
     @Override
-    public void supply(Pod pod, VolumeNeeds.Supply volumes) {
+    public void bindVolumes(Pod pod, VolumeRequirements.Bindings volumes) {
         ObjectNode selection = JsonNodeFactory.instance.objectNode();
         selection.putObject("metadata").putObject("annotations").put(PersistentVolumeClaim.SELECTED_NODE, pod.node());
         for (String claim : volumes.dynamicProvisions()) {
             supply(pod, ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(pod.namespace()).named(claim), selection);
         }
-        volumes.given().forEach((spec, volume) -> supply(pod,
+        volumes.staticBindings().forEach((spec, volume) -> supply(pod,
                 ApiPath.of(Resources.PERSISTENT_VOLUMES).named(volume.name()), preBindPatch(spec, volume)));
     }
 
@@ -199,7 +199,7 @@ final class ApiPodWriter implements PodWriter {
     // ---- pod conditions
 
     @Override
-    public void explain(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {
+    public void updateStatus(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {
         synchronized (waiting) {
             StatusUpdate before = waiting.remove(pod.uid());
             waiting.put(pod.uid(), new StatusUpdate(pod,
@@ -282,7 +282,7 @@ final class ApiPodWriter implements PodWriter {
     // ---- preemption
 
     @Override
-    public void displace(Pod victim, Pod preemptor) {
+    public void preempt(Pod victim, Pod preemptor) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("uid", victim.uid());
         patch.putObject("status").putArray("conditions").addObject().put("type", "DisruptionTarget")

@@ -41,7 +41,7 @@ final class SchedulerMetrics implements LoopListener, SchedulingQueue.Listener {
     private final AtomicInteger classes = new AtomicInteger();
     /** The extension point timers by profile name. */
     private final Map<String, @Nullable Timer[]> points = new HashMap<>();
-    private final Map<SchedulingQueue.Refusal, AtomicInteger> refusals = new HashMap<>();
+    private final Map<SchedulingQueue.RejectingPlugin, AtomicInteger> refusals = new HashMap<>();
     private long refusalsNanos;
 
     /** @param profiles the scheduler names of the profiles */
@@ -156,13 +156,13 @@ final class SchedulerMetrics implements LoopListener, SchedulingQueue.Listener {
         long now = System.nanoTime();
         if (now - refusalsNanos > REFUSALS_INTERVAL_NANOS) {
             refusalsNanos = now;
-            Map<SchedulingQueue.Refusal, Integer> counts = queue.refusals();
+            Map<SchedulingQueue.RejectingPlugin, Integer> counts = queue.refusals();
             refusals.forEach((refusal, number) -> number.set(counts.getOrDefault(refusal, 0)));
             counts.forEach((refusal, count) -> refusals.computeIfAbsent(refusal, this::refusalGauge).set(count));
         }
     }
 
-    private AtomicInteger refusalGauge(SchedulingQueue.Refusal refusal) {
+    private AtomicInteger refusalGauge(SchedulingQueue.RejectingPlugin refusal) {
         AtomicInteger number = new AtomicInteger();
         registry.gauge("scheduler_unschedulable_pods",
                 Tags.of("plugin", refusal.plugin().label(), "profile", refusal.profile()), number);

@@ -20,7 +20,7 @@ import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.config.Scheduling;
-import io.myriad.scheduler.core.Algorithm;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Profile;
@@ -61,8 +61,8 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         this.writer = new ApiPodWriter(client, events, Clock.systemUTC(), extenders);
         SchedulerMetrics metrics = new SchedulerMetrics(registry, names);
         ClusterState cluster = new ClusterState();
-        List<Algorithm> algorithms = scheduling.profiles().stream()
-                .map(profile -> Algorithm.of(profile, cluster,
+        List<ProfileScheduler> algorithms = scheduling.profiles().stream()
+                .map(profile -> ProfileScheduler.of(profile, cluster,
                         Objects.requireNonNullElse(extenders, Extenders.NONE), RandomGenerator.getDefault()))
                 .toList();
         this.loop = new SchedulingLoop(cluster, algorithms,

@@ -29,7 +29,7 @@ public record ServiceRange(String text) {
     private Optional<String> address(int index) {
         try {
             return Optional.of(Cidr.parse(text.split(",", 2)[0].strip()).address(index));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -66,8 +66,8 @@ public final class SigningRequestApprovingController implements LoopController {
         CertificateRequest request;
         try {
             request = CertificateRequest.parse(SigningRequest.decode(spec.path("request").asString("")));
-        } catch (GeneralSecurityException unreadable) {
-            log.warn("Cannot approve CertificateSigningRequest {}: {}", name, unreadable.getMessage());
+        } catch (GeneralSecurityException e) {
+            log.warn("Cannot approve CertificateSigningRequest {}: {}", name, e.getMessage());
             return true;
         }
         Set<String> usages = new HashSet<>();

@@ -123,7 +123,7 @@ final class CronJobSync {
 
     /** Whether the live CronJob lists the Job as active. The cache may lack a status that another replica wrote. */
     private boolean knownToServer(OwnedJob job) {
-        ObjectNode fresh = writer.fresh(cronJob);
+        ObjectNode fresh = writer.getLive(cronJob);
         return fresh != null && CronJobStatus.of(fresh).isActive(job.uid());
     }
 
@@ -143,7 +143,7 @@ final class CronJobSync {
                     + "\" is not officially supported, see"
                     + " https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details");
         }
-        Timetable timetable;
+        ScheduleTimes timetable;
         try {
             timetable = timetable(cronJob, tree);
         } catch (IllegalArgumentException e) {
@@ -151,7 +151,7 @@ final class CronJobSync {
                     "unparseable schedule: \"" + schedule + "\" : " + e.getMessage());
             return Requeue.NONE;
         }
-        Timetable.Due due;
+        ScheduleTimes.Due due;
         try {
             due = timetable.due(now);
         } catch (IllegalArgumentException e) {
@@ -168,15 +168,15 @@ final class CronJobSync {
         }
         Instant last = status.lastRun();
         return Requeue.after(
-                new Timetable(timetable.schedule(), last == null ? timetable.last() : last, null).waitMillis(now));
+                new ScheduleTimes(timetable.schedule(), last == null ? timetable.last() : last, null).waitMillis(now));
     }
 
     /** @throws IllegalArgumentException when the schedule is invalid */
-    static Timetable timetable(CachedObject cronJob, JsonNode tree) {
+    static ScheduleTimes timetable(CachedObject cronJob, JsonNode tree) {
         JsonNode spec = tree.path("spec");
         ZoneId zone = CronSchedule.zone(spec.path("timeZone").asString(""));
         Instant last = CronJobStatus.of(tree).lastRun();
-        return new Timetable(
+        return new ScheduleTimes(
                 CronSchedule.parse(spec.path("schedule").asString(""), zone == null ? ZoneId.systemDefault() : zone),
                 last == null ? cronJob.meta().created() : last,
                 spec.hasNonNull("startingDeadlineSeconds")
@@ -184,7 +184,7 @@ final class CronJobSync {
                         : null);
     }
 
-    private boolean mayStart(Timetable timetable, Instant scheduled) {
+    private boolean mayStart(ScheduleTimes timetable, Instant scheduled) {
         Duration deadline = timetable.deadline();
         if (deadline != null && scheduled.plus(deadline).isBefore(now)) {
             writer.warning(cronJob, "MissSchedule",

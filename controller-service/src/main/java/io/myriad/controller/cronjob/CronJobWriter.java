@@ -65,7 +65,7 @@ final class CronJobWriter {
 
     /** Reads the CronJob from the API server. Returns null if it does not exist. */
     @Nullable
-    ObjectNode fresh(CachedObject cronJob) {
+    ObjectNode getLive(CachedObject cronJob) {
         return context.client().find(
                 ApiPath.of(Resources.CRON_JOBS).in(cronJob.meta().namespace()).named(cronJob.meta().name()));
     }

@@ -36,9 +36,9 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.CountDelays;
-import io.myriad.controller.pods.DeletedPods;
-import io.myriad.controller.pods.OwnerWaker;
+import io.myriad.controller.pods.StatusBatchDelays;
+import io.myriad.controller.pods.DeletionExpectations;
+import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
@@ -57,8 +57,8 @@ public final class DaemonSetController implements LoopController {
     private final PodClaimer claimer;
     private final RevisionHistory history;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted;
-    private final CountDelays countDelays = new CountDelays();
+    private final DeletionExpectations deleted;
+    private final StatusBatchDelays countDelays = new StatusBatchDelays();
     private final FailureBackoff failures = new FailureBackoff();
     /** The node constraints of each DaemonSet, as of its last sync. */
     private final Map<ObjectKey, Placement> placements = new ConcurrentHashMap<>();
@@ -73,12 +73,12 @@ public final class DaemonSetController implements LoopController {
         this.recorder = context.recorder("daemonset-controller");
         this.writer = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.DAEMON_SETS, context.client(), pods, writer, writes);
-        this.deleted = new DeletedPods(context.informers().pods());
+        this.deleted = new DeletionExpectations(context.informers().pods());
         this.loop = ControlLoop.over(sets, context, workers, this::reconcile);
         this.history = new RevisionHistory(Resources.DAEMON_SETS, KIND, DaemonPods.HASH, context, writes,
                 loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new OwnerWaker(KIND, sets, loop::enqueue, this::count));
+        pods.addHandler(new OwnerEnqueuer(KIND, sets, loop::enqueue, this::count));
         nodes.addHandler(new NodeHandler());
     }
 
@@ -114,8 +114,8 @@ public final class DaemonSetController implements LoopController {
 
         private void wake(@Nullable Node before, @Nullable Node now) {
             placements.forEach((key, placement) -> {
-                if ((before != null && placement.wants(before)) != (now != null && placement.wants(now))
-                        || (before != null && placement.keeps(before)) != (now != null && placement.keeps(now))) {
+                if ((before != null && placement.shouldRun(before)) != (now != null && placement.shouldRun(now))
+                        || (before != null && placement.shouldContinueRunning(before)) != (now != null && placement.shouldContinueRunning(now))) {
                     count(key);
                 }
             });
@@ -156,14 +156,14 @@ public final class DaemonSetController implements LoopController {
         }
         Instant now = context.clock().instant();
         String hash = hash(revisions.newest());
-        DaemonSetPlan.Situation situation = new DaemonSetPlan.Situation(set, placement, hash, nodes.values(),
+        DaemonSetPlan.Input situation = new DaemonSetPlan.Input(set, placement, hash, nodes.values(),
                 DaemonSetPlan.byNode(owned), now);
         FailureBackoff.ForSet backoff = failures.of(key, object.meta().uid(), object.meta().generation(), now);
         @Nullable
         RuntimeException failure = null;
         boolean acts = deleted.among(key, owned).isEmpty(); // wait until the cache has observed our deletions
         if (acts) {
-            failure = carryOut(key, object.reference(), situation, DaemonSetPlan.of(situation, backoff::admits));
+            failure = execute(key, object.reference(), situation, DaemonSetPlan.of(situation, backoff::admits));
         }
         if (DaemonSetStatus.update(tree, situation, acts)) {
             ApiPath path = ApiPath.of(Resources.DAEMON_SETS).in(key.namespace()).named(key.name()).sub("status");
@@ -183,8 +183,8 @@ public final class DaemonSetController implements LoopController {
     }
 
     /** Executes the plan and returns the first error. Failed creations do not prevent deletions. */
-    private @Nullable RuntimeException carryOut(ObjectKey key, ObjectReference owner,
-            DaemonSetPlan.Situation situation, DaemonSetPlan plan) {
+    private @Nullable RuntimeException execute(ObjectKey key, ObjectReference owner,
+            DaemonSetPlan.Input situation, DaemonSetPlan plan) {
         for (Pod pod : plan.ended()) {
             String which = "daemon pod " + key.namespace() + "/" + pod.meta().name() + " on node " + pod.targetNode();
             recorder.record(pod.phase().equals("Failed")

@@ -36,7 +36,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      * @param nodes all nodes
      * @param pods its pods by target node
      */
-    record Situation(DaemonSetView set, Placement placement, String hash, Collection<Node> nodes,
+    record Input(DaemonSetView set, Placement placement, String hash, Collection<Node> nodes,
             Map<String, List<Pod>> pods, Instant now) {
         boolean available(Pod pod) {
             return pod.available(set.minReadySeconds(), now);
@@ -59,7 +59,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      *
      * @param mayReplaceFailed whether the backoff allows replacing the failed pod on a node now
      */
-    static DaemonSetPlan of(Situation situation, Predicate<String> mayReplaceFailed) {
+    static DaemonSetPlan of(Input situation, Predicate<String> mayReplaceFailed) {
         DaemonSetPlan plan = new DaemonSetPlan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Set<String> names = HashSet.newHashSet(situation.nodes.size());
         for (Node node : situation.nodes) {
@@ -81,16 +81,16 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
 
     // ---- missing and surplus pods
 
-    private void place(Situation situation, Node node, Predicate<String> mayReplaceFailed) {
+    private void place(Input situation, Node node, Predicate<String> mayReplaceFailed) {
         String name = node.meta().name();
         List<Pod> pods = situation.pods.getOrDefault(name, List.of());
         if (pods.isEmpty()) {
-            if (situation.placement.wants(node)) {
+            if (situation.placement.shouldRun(node)) {
                 create.add(name);
             }
             return;
         }
-        boolean kept = situation.placement.keeps(node);
+        boolean kept = situation.placement.shouldContinueRunning(node);
         if (kept && pods.size() == 1 && pods.getFirst().active()) {
             return; // the common case
         }
@@ -115,7 +115,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
             } else {
                 delete.addAll(running.subList(1, running.size()));
             }
-        } else if (running.isEmpty() && situation.set.surges() && situation.placement.wants(node)) {
+        } else if (running.isEmpty() && situation.set.surges() && situation.placement.shouldRun(node)) {
             create.add(name);
         }
     }
@@ -124,7 +124,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      * Keeps at most one old and one new pod during a surge. The old one is deleted once the new one is available, or if
      * it is not ready itself.
      */
-    private void keepTwo(Situation situation, List<Pod> running) {
+    private void keepTwo(Input situation, List<Pod> running) {
         Pod fresh = null;
         Pod old = null;
         for (Pod pod : running) {
@@ -148,7 +148,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      * A node's non-terminating pods: at most one up-to-date and one outdated. {@code crowded} is set if there are more.
      */
     private record Pair(@Nullable Pod fresh, @Nullable Pod old, boolean crowded) {
-        static Pair of(Situation situation, List<Pod> pods) {
+        static Pair of(Input situation, List<Pod> pods) {
             Pod fresh = null;
             Pod old = null;
             for (Pod pod : pods) {
@@ -171,13 +171,13 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
         }
     }
 
-    private void update(Situation situation) {
+    private void update(Input situation) {
         Map<String, Node> nodes = HashMap.newHashMap(situation.nodes.size());
         Map<String, List<Pod>> pods = new HashMap<>(situation.pods);
         int wanted = 0;
         for (Node node : situation.nodes) {
             nodes.put(node.meta().name(), node);
-            if (situation.placement.wants(node)) {
+            if (situation.placement.shouldRun(node)) {
                 wanted++;
                 pods.putIfAbsent(node.meta().name(), List.of());
             }
@@ -190,7 +190,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
     }
 
     /** Deletes outdated pods within {@code maxUnavailable}. The next sync creates their replacements. */
-    private void replace(Situation situation, Map<String, List<Pod>> pods, int maxUnavailable) {
+    private void replace(Input situation, Map<String, List<Pod>> pods, int maxUnavailable) {
         int unavailable = 0;
         List<Pod> candidates = new ArrayList<>();
         for (List<Pod> onNode : pods.values()) {
@@ -213,7 +213,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      * Creates new pods next to outdated ones within {@code maxSurge}. An outdated pod is deleted once its replacement
      * is available.
      */
-    private void surge(Situation situation, Map<String, Node> nodes, Map<String, List<Pod>> pods, int wanted) {
+    private void surge(Input situation, Map<String, Node> nodes, Map<String, List<Pod>> pods, int wanted) {
         int surging = 0;
         int available = 0;
         List<String> candidates = new ArrayList<>();
@@ -233,7 +233,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
                 }
             } else if (old != null) {
                 Node node = nodes.get(onNode.getKey());
-                boolean stays = node != null && situation.placement.wants(node);
+                boolean stays = node != null && situation.placement.shouldRun(node);
                 if (situation.available(old)) {
                     if (stays) {
                         candidates.add(onNode.getKey());

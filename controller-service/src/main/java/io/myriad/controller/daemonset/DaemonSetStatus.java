@@ -20,7 +20,7 @@ final class DaemonSetStatus {
      * @param acted whether this sync acted on the current generation, so that it counts as observed
      * @return whether the status changed
      */
-    static boolean update(ObjectNode tree, DaemonSetPlan.Situation situation, boolean acted) {
+    static boolean update(ObjectNode tree, DaemonSetPlan.Input situation, boolean acted) {
         int desired = 0;
         int current = 0;
         int misplaced = 0;
@@ -29,7 +29,7 @@ final class DaemonSetStatus {
         int updated = 0;
         for (Node node : situation.nodes()) {
             List<Pod> pods = situation.pods().getOrDefault(node.meta().name(), List.of());
-            if (!situation.placement().wants(node)) {
+            if (!situation.placement().shouldRun(node)) {
                 misplaced += pods.isEmpty() ? 0 : 1;
                 continue;
             }

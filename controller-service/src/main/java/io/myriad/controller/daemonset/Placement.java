@@ -26,12 +26,12 @@ record Placement(String nodeName, NodeRequirement nodes, List<Toleration> tolera
     }
 
     /** Whether a daemon pod should be scheduled onto the node. */
-    boolean wants(Node node) {
+    boolean shouldRun(Node node) {
         return selects(node) && tolerates(node, false);
     }
 
     /** Whether an existing daemon pod should continue running on the node. NoSchedule taints do not evict it. */
-    boolean keeps(Node node) {
+    boolean shouldContinueRunning(Node node) {
         return selects(node) && tolerates(node, true);
     }
 

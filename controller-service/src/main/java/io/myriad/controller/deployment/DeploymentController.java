@@ -32,7 +32,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
-import io.myriad.controller.model.Claims;
+import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Ownership;
@@ -201,7 +201,7 @@ public final class DeploymentController implements LoopController {
                 replicaSets.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, deployment.meta().uid()));
         candidates.addAll(replicaSets.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER,
                 ClusterInformers.orphansOf(key.namespace())));
-        Claims<CachedObject> claims = Claims.of(deployment, candidates, CachedObject::meta);
+        ControllerRefClaims<CachedObject> claims = ControllerRefClaims.of(deployment, candidates, CachedObject::meta);
         for (CachedObject released : claims.released()) {
             ObjectNode metadata = JsonNodeFactory.instance.objectNode().put("uid", released.meta().uid());
             metadata.putArray("ownerReferences").addObject().put("$patch", "delete").put("uid",

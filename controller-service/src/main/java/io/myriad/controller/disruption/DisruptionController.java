@@ -135,14 +135,14 @@ public final class DisruptionController implements Controller {
             return count(key, budget, tree);
         } catch (Scales.UncountableException e) {
             fail(key, budget, tree, String.valueOf(e.getMessage()));
-        } catch (StatusException refused) {
-            if (refused.status().reason() == StatusReason.CONFLICT) {
-                throw refused;
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.CONFLICT) {
+                throw e;
             }
-            if (refused.status().reason() == StatusReason.NOT_FOUND) {
+            if (e.status().reason() == StatusReason.NOT_FOUND) {
                 return Requeue.NONE;
             }
-            fail(key, budget, tree, String.valueOf(refused.getMessage()));
+            fail(key, budget, tree, String.valueOf(e.getMessage()));
         }
         return Requeue.NONE;
     }

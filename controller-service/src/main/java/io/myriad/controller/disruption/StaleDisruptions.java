@@ -65,12 +65,12 @@ final class StaleDisruptions implements LoopController {
         }
         ApiPath path = ApiPath.of(Resources.PODS).in(key.namespace()).named(key.name());
         Requeue[] left = {Requeue.NONE};
-        ApiErrors.ignoreNotFound(() -> left[0] = takeBack(path, pod));
+        ApiErrors.ignoreNotFound(() -> left[0] = resetCondition(path, pod));
         return left[0];
     }
 
     /** Reads the pod from the API server, since the condition's time and reason are rarely needed and not cached. */
-    private Requeue takeBack(ApiPath path, Pod pod) {
+    private Requeue resetCondition(ApiPath path, Pod pod) {
         ObjectNode tree = context.client().get(path);
         ObjectNode condition = Conditions.find(tree.path("status"), CONDITION);
         // A condition set by the kubelet is never stale: termination may take any time.

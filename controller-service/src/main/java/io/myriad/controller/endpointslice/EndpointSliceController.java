@@ -117,7 +117,7 @@ public final class EndpointSliceController implements LoopController {
             }
         }
         Requeue again = Requeue.NONE;
-        SliceMetrics.Figures figures = new SliceMetrics.Figures(0, 0, 0, service.trafficDistribution());
+        SliceMetrics.Counts figures = new SliceMetrics.Counts(0, 0, 0, service.trafficDistribution());
         for (String family : service.families()) {
             Map<Slice.Group, List<Endpoint>> desired = new LinkedHashMap<>();
             if (!collect(service, family, desired)) {

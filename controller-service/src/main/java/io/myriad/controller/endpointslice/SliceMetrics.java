@@ -30,17 +30,17 @@ final class SliceMetrics {
      * @param needed the minimum number of slices for its endpoints
      * @param trafficDistribution its {@code spec.trafficDistribution}, or empty
      */
-    record Figures(int endpoints, int slices, int needed, String trafficDistribution) {
+    record Counts(int endpoints, int slices, int needed, String trafficDistribution) {
         /** Adds the counts of another address family. */
-        Figures plus(Map<Slice.Group, List<Endpoint>> desired, int otherSlices) {
+        Counts plus(Map<Slice.Group, List<Endpoint>> desired, int otherSlices) {
             int all = desired.values().stream().mapToInt(List::size).sum();
             int some = desired.values().stream()
                     .mapToInt(group -> Math.ceilDiv(group.size(), SlicePlan.ENDPOINTS_PER_SLICE_MAX)).sum();
-            return new Figures(endpoints + all, slices + otherSlices, needed + Math.max(1, some), trafficDistribution);
+            return new Counts(endpoints + all, slices + otherSlices, needed + Math.max(1, some), trafficDistribution);
         }
     }
 
-    private final Map<ObjectKey, Figures> services = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, Counts> services = new ConcurrentHashMap<>();
     private final DistributionSummary added;
     private final DistributionSummary removed;
     private final GaugeFamily distributions;
@@ -51,25 +51,25 @@ final class SliceMetrics {
         this.removed = DistributionSummary.builder(PREFIX + "endpoints_removed_per_sync")
                 .serviceLevelObjectives(BOUNDS).register(registry);
         this.distributions = new GaugeFamily(registry, PREFIX + "services_count_by_traffic_distribution");
-        gauge(registry, "endpoints_desired", Figures::endpoints);
-        gauge(registry, "num_endpoint_slices", Figures::slices);
-        gauge(registry, "desired_endpoint_slices", Figures::needed);
+        gauge(registry, "endpoints_desired", Counts::endpoints);
+        gauge(registry, "num_endpoint_slices", Counts::slices);
+        gauge(registry, "desired_endpoint_slices", Counts::needed);
     }
 
-    private void gauge(MeterRegistry registry, String name, ToIntFunction<Figures> part) {
+    private void gauge(MeterRegistry registry, String name, ToIntFunction<Counts> part) {
         registry.gauge(PREFIX + name, services, all -> all.values().stream().mapToInt(part).sum());
     }
 
     /** Records a Service's counts after a successful sync. */
-    void synced(ObjectKey service, Figures now) {
-        Figures before = services.put(service, now);
+    void synced(ObjectKey service, Counts now) {
+        Counts before = services.put(service, now);
         if (before == null || !before.trafficDistribution.equals(now.trafficDistribution)) {
             showDistributions();
         }
     }
 
     void forget(ObjectKey service) {
-        Figures last = services.remove(service);
+        Counts last = services.remove(service);
         if (last != null && !last.trafficDistribution.isEmpty()) {
             showDistributions();
         }
@@ -77,7 +77,7 @@ final class SliceMetrics {
 
     private synchronized void showDistributions() {
         Map<Tags, Integer> counts = new HashMap<>();
-        services.values().stream().map(Figures::trafficDistribution).filter(wish -> !wish.isEmpty())
+        services.values().stream().map(Counts::trafficDistribution).filter(wish -> !wish.isEmpty())
                 .forEach(wish -> counts.merge(Tags.of("traffic_distribution", wish), 1, Integer::sum));
         distributions.set(counts);
     }

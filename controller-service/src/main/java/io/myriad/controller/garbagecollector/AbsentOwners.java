@@ -22,7 +22,7 @@ final class AbsentOwners {
     }
 
     /** Records an object whose deletion was observed. */
-    void add(Item gone) {
+    void add(GraphNode gone) {
         known.put(new Coordinates(gone.namespace(), gone.resource().kind().apiVersion(), gone.resource().kind().kind(),
                 gone.name(), gone.uid()), true);
     }
@@ -37,7 +37,7 @@ final class AbsentOwners {
     }
 
     /** Whether a dependent's owner is known to be absent, in the dependent's namespace or at cluster scope. */
-    boolean contains(Item dependent, OwnerReference reference) {
+    boolean contains(GraphNode dependent, OwnerReference reference) {
         return known.getIfPresent(coordinates(reference, "")) != null
                 || known.getIfPresent(coordinates(reference, dependent.namespace())) != null;
     }

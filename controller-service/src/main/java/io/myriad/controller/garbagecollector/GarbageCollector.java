@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +84,7 @@ public final class GarbageCollector implements Controller {
     private final EventRecorder recorder;
     private final Interner<List<OwnerReference>> owners = new Interner<>();
     private final Graph graph = new Graph();
-    private final Map<GroupVersionResource, Informer<Item>> monitors = new HashMap<>();
+    private final Map<GroupVersionResource, Informer<GraphNode>> monitors = new HashMap<>();
     private final AbsentOwners absentOwners = new AbsentOwners(ABSENT_OWNERS_MAX);
     private final ControlLoop<Graph.Work> loop;
     private final ControlLoop<String> discoveryLoop;
@@ -96,7 +98,7 @@ public final class GarbageCollector implements Controller {
         this.context = context;
         this.discovery = discovery;
         this.recorder = context.recorder(context.name());
-        this.loop = new ControlLoop<>(context, workers, graph::everythingOpen, this::reconcile);
+        this.loop = new ControlLoop<>(context, workers, graph::pendingWork, this::reconcile);
         this.discoveryLoop = new ControlLoop<>(context.named(context.name() + "-discovery"), 1,
                 () -> List.of(DISCOVERY_KEY),
                 key -> discover());
@@ -119,7 +121,7 @@ public final class GarbageCollector implements Controller {
                     ready.complete(null);
                 } catch (StatusException | TransportException e) {
                     log.warn("Discovery failed, retrying: {}", e.getMessage());
-                    java.util.concurrent.locks.LockSupport.parkNanos(DISCOVERY_RETRY_NANOS);
+                    LockSupport.parkNanos(DISCOVERY_RETRY_NANOS);
                 } catch (RuntimeException | Error e) {
                     ready.completeExceptionally(e);
                 }
@@ -156,7 +158,7 @@ public final class GarbageCollector implements Controller {
         }
         context.informers().startNew();
         if (unknownKinds.removeIf(kind -> found.kind(kind) != null)) {
-            enqueue(graph.everythingOpen());
+            enqueue(graph.pendingWork());
         }
         long next = discoveryMillis;
         discoveryMillis = REDISCOVERY_BACKOFF.nextMillis(next);
@@ -173,7 +175,7 @@ public final class GarbageCollector implements Controller {
             return;
         }
         Selection selection = context.informers().watchesWhole(resource.name()) ? Selection.ALL : Selection.METADATA;
-        Informer<Item> informer = context.informers()
+        Informer<GraphNode> informer = context.informers()
                 .own(InformerSpec.of(resource.name(), object -> item(resource, object)).select(selection));
         monitors.put(resource.name(), informer);
         if (DEFINITIONS.contains(resource.name().groupResource())) {
@@ -181,12 +183,12 @@ public final class GarbageCollector implements Controller {
         }
         informer.addHandler(new InformerHandler<>() {
             @Override
-            public void added(ObjectKey key, Item now, boolean initial) {
+            public void added(ObjectKey key, GraphNode now, boolean initial) {
                 enqueue(graph.put(now));
             }
 
             @Override
-            public void updated(ObjectKey key, Item before, Item now) {
+            public void updated(ObjectKey key, GraphNode before, GraphNode now) {
                 if (!before.uid().equals(now.uid())) {
                     deleted(key, before); // recreated under the same name; the deletion was missed
                 }
@@ -194,7 +196,7 @@ public final class GarbageCollector implements Controller {
             }
 
             @Override
-            public void deleted(ObjectKey key, Item last) {
+            public void deleted(ObjectKey key, GraphNode last) {
                 absentOwners.add(last);
                 enqueue(graph.remove(last.uid()));
             }
@@ -212,17 +214,17 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    private Item item(ApiResource resource, ApiObject object) {
+    private GraphNode item(ApiResource resource, ApiObject object) {
         List<String> finalizers = object.finalizers();
-        return new Item(resource, object.namespace(), object.name(), object.uid(), object.resourceVersion(),
+        return new GraphNode(resource, object.namespace(), object.name(), object.uid(), object.resourceVersion(),
                 owners.intern(object.ownerReferences()), object.bytes().isBeingDeleted(),
-                finalizers.contains(Item.FOREGROUND_FINALIZER), finalizers.contains(Item.ORPHAN_FINALIZER));
+                finalizers.contains(GraphNode.FOREGROUND_FINALIZER), finalizers.contains(GraphNode.ORPHAN_FINALIZER));
     }
 
     private void enqueue(List<Graph.Work> work) {
         for (Graph.Work one : work) {
-            if (one instanceof Graph.ExamineLater later) {
-                loop.enqueueAfter(new Graph.Examine(later.uid()), LATER_MILLIS);
+            if (one instanceof Graph.AttemptToDeleteLater later) {
+                loop.enqueueAfter(new Graph.AttemptToDelete(later.uid()), LATER_MILLIS);
             } else {
                 loop.enqueue(one);
             }
@@ -232,20 +234,20 @@ public final class GarbageCollector implements Controller {
     // ---- processing
 
     private Requeue reconcile(Graph.Work work) {
-        Item item = graph.get(work.uid());
+        GraphNode item = graph.get(work.uid());
         if (item == null) {
             return Requeue.NONE;
         }
         return switch (work) {
-            case Graph.Release release -> release(item);
-            case Graph.Examine examine -> examine(item);
-            case Graph.ExamineLater later -> examine(item);
+            case Graph.AttemptToOrphan release -> orphanDependents(item);
+            case Graph.AttemptToDelete examine -> examine(item);
+            case Graph.AttemptToDeleteLater later -> examine(item);
         };
     }
 
-    private Requeue examine(Item item) {
+    private Requeue examine(GraphNode item) {
         if (item.waitsForDependents()) {
-            return waitOrEnd(item);
+            return continueForegroundDeletion(item);
         }
         if (item.deleting()) {
             return Requeue.NONE;
@@ -256,7 +258,7 @@ public final class GarbageCollector implements Controller {
             if (e.status().reason() != StatusReason.CONFLICT) {
                 throw e;
             }
-            Item fresh = fresh(item);
+            GraphNode fresh = fresh(item);
             return fresh == null || fresh.deleting() ? Requeue.NONE : judge(fresh);
         }
     }
@@ -264,24 +266,24 @@ public final class GarbageCollector implements Controller {
     /**
      * Continues a foreground deletion: enqueues the blocking dependents, or removes the finalizer if there are none.
      */
-    private Requeue waitOrEnd(Item item) {
+    private Requeue continueForegroundDeletion(GraphNode item) {
         boolean blocked = false;
-        for (Item dependent : graph.dependentsOf(item.uid())) {
+        for (GraphNode dependent : graph.dependentsOf(item.uid())) {
             OwnerReference reference = dependent.reference(item.uid());
             if (reference != null && reference.blockOwnerDeletion()) {
                 blocked = true;
                 if (!dependent.waitsForDependents()) {
-                    loop.enqueue(new Graph.Examine(dependent.uid()));
+                    loop.enqueue(new Graph.AttemptToDelete(dependent.uid()));
                 }
             }
         }
         if (!blocked) {
-            removeFinalizer(item, Item.FOREGROUND_FINALIZER);
+            removeFinalizer(item, GraphNode.FOREGROUND_FINALIZER);
         }
         return Requeue.NONE;
     }
 
-    private Requeue judge(Item item) {
+    private Requeue judge(GraphNode item) {
         List<Verdict.OwnerState> states = new ArrayList<>(item.owners().size());
         boolean unobserved = false;
         for (OwnerReference reference : item.owners()) {
@@ -308,19 +310,19 @@ public final class GarbageCollector implements Controller {
         return unobserved ? Requeue.after(DISCOVERY_MILLIS) : Requeue.NONE;
     }
 
-    private Verdict.OwnerState state(Item item, OwnerReference reference) {
-        Item owner = graph.get(reference.uid());
-        if (owner != null && owner.isMeantBy(item, reference)) {
+    private Verdict.OwnerState state(GraphNode item, OwnerReference reference) {
+        GraphNode owner = graph.get(reference.uid());
+        if (owner != null && owner.isReferencedBy(item, reference)) {
             return owner.waitsForDependents() ? Verdict.OwnerState.WAITING : Verdict.OwnerState.SOLID;
         }
         if (owner == null && absentOwners.contains(item, reference)) {
             return Verdict.OwnerState.ABSENT;
         }
-        return ask(item, reference);
+        return lookUpOwner(item, reference);
     }
 
     /** Looks up the exact object of an owner reference at the API server. */
-    private Verdict.OwnerState ask(Item item, OwnerReference reference) {
+    private Verdict.OwnerState lookUpOwner(GraphNode item, OwnerReference reference) {
         ApiResource resource = served(GroupVersionKind.of(reference.apiVersion(), reference.kind()));
         if (resource == null) {
             log.debug("{} is owned by an unknown kind {} {}", item, reference.apiVersion(), reference.kind());
@@ -340,7 +342,7 @@ public final class GarbageCollector implements Controller {
                 return absent(item, reference, namespace);
             }
             boolean waits = metadata.has("deletionTimestamp") && metadata.path("finalizers").valueStream()
-                    .anyMatch(one -> one.asString("").equals(Item.FOREGROUND_FINALIZER));
+                    .anyMatch(one -> one.asString("").equals(GraphNode.FOREGROUND_FINALIZER));
             return waits ? Verdict.OwnerState.WAITING : Verdict.OwnerState.SOLID;
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.NOT_FOUND) {
@@ -363,9 +365,9 @@ public final class GarbageCollector implements Controller {
         return known;
     }
 
-    private Verdict.OwnerState absent(Item item, OwnerReference reference, String namespace) {
+    private Verdict.OwnerState absent(GraphNode item, OwnerReference reference, String namespace) {
         absentOwners.add(reference, namespace);
-        Item other = graph.get(reference.uid());
+        GraphNode other = graph.get(reference.uid());
         if (other != null && !other.namespace().isEmpty() && !other.namespace().equals(item.namespace())) {
             recorder.record(Event.warning(about(item), "OwnerRefInvalidNamespace", "ownerRef " + reference.kind() + " "
                     + reference.name() + " does not exist in namespace \"" + item.namespace() + "\""));
@@ -374,9 +376,9 @@ public final class GarbageCollector implements Controller {
     }
 
     /** Orphans all dependents of an owner, then removes its orphan finalizer. */
-    private Requeue release(Item owner) {
+    private Requeue orphanDependents(GraphNode owner) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>();
-        for (Item dependent : graph.dependentsOf(owner.uid())) {
+        for (GraphNode dependent : graph.dependentsOf(owner.uid())) {
             if (isBuiltin(dependent)) {
                 asked.add(context.client().patchAsync(path(dependent), PatchType.STRATEGIC,
                         withoutOwners(dependent, List.of(owner.uid()))));
@@ -387,33 +389,33 @@ public final class GarbageCollector implements Controller {
         for (CompletableFuture<ObjectNode> one : asked) {
             ApiErrors.ignoreNotFound(() -> ApiClient.await(one));
         }
-        removeFinalizer(owner, Item.ORPHAN_FINALIZER);
+        removeFinalizer(owner, GraphNode.ORPHAN_FINALIZER);
         return Requeue.NONE;
     }
 
     // ---- writing
 
-    private static ApiPath path(Item item) {
+    private static ApiPath path(GraphNode item) {
         return ApiPath.of(item.resource().name()).in(item.namespace()).named(item.name());
     }
 
-    private static boolean isBuiltin(Item item) {
+    private static boolean isBuiltin(GraphNode item) {
         return Schema.builtin().resource(item.resource().name()) != null;
     }
 
-    private static ObjectReference about(Item item) {
+    private static ObjectReference about(GraphNode item) {
         return ObjectReference.of(item.resource().kind().apiVersion(), item.resource().kind().kind(), item.namespace(),
                 item.name(), item.uid(), item.resourceVersion());
     }
 
-    private static ObjectNode withoutOwners(Item item, List<String> uids) {
+    private static ObjectNode withoutOwners(GraphNode item, List<String> uids) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ArrayNode references = patch.putObject("metadata").put("uid", item.uid()).putArray("ownerReferences");
         uids.forEach(uid -> references.addObject().put("$patch", "delete").put("uid", uid));
         return patch;
     }
 
-    private void dropOwners(Item item, List<String> uids) {
+    private void dropOwners(GraphNode item, List<String> uids) {
         if (isBuiltin(item)) {
             ApiErrors.ignoreNotFound(
                     () -> context.client().patch(path(item), PatchType.STRATEGIC, withoutOwners(item, uids)));
@@ -428,12 +430,12 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    private void unblock(Item item) {
+    private void unblock(GraphNode item) {
         rewriteOwners(item, owners -> owners.forEach(owner -> ((ObjectNode) owner).put("blockOwnerDeletion", false)));
     }
 
     /** Updates owner references with a read and a patch that is conditional on the resource version. */
-    private void rewriteOwners(Item item, java.util.function.Consumer<ArrayNode> change) {
+    private void rewriteOwners(GraphNode item, Consumer<ArrayNode> change) {
         ApiErrors.ignoreNotFound(() -> {
             JsonNode metadata = context.client().get(path(item)).path("metadata");
             if (!metadata.path("uid").asString("").equals(item.uid())
@@ -449,7 +451,7 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    private void removeFinalizer(Item item, String finalizer) {
+    private void removeFinalizer(GraphNode item, String finalizer) {
         ApiErrors.ignoreNotFound(() -> {
             JsonNode metadata = context.client().get(path(item)).path("metadata");
             if (!metadata.path("uid").asString("").equals(item.uid())) {
@@ -470,9 +472,9 @@ public final class GarbageCollector implements Controller {
     }
 
     /** Reads the object from the API server. Returns null if it is gone or has another UID. */
-    private @Nullable Item fresh(Item item) {
+    private @Nullable GraphNode fresh(GraphNode item) {
         ObjectNode tree = context.client().find(path(item));
-        Item now = tree == null ? null : item(item.resource(), ApiObject.of(tree));
+        GraphNode now = tree == null ? null : item(item.resource(), ApiObject.of(tree));
         return now != null && now.uid().equals(item.uid()) ? now : null;
     }
 }

@@ -30,20 +30,20 @@ final class Graph {
     }
 
     /** Check whether the object must be deleted, or whether its foreground deletion can complete. */
-    record Examine(String uid) implements Work {}
+    record AttemptToDelete(String uid) implements Work {}
 
-    /** Like {@link Examine}, but delayed, because the owner may just not have been observed yet. */
-    record ExamineLater(String uid) implements Work {}
+    /** Like {@link AttemptToDelete}, but delayed, because the owner may just not have been observed yet. */
+    record AttemptToDeleteLater(String uid) implements Work {}
 
     /** Orphan the object's dependents. */
-    record Release(String uid) implements Work {}
+    record AttemptToOrphan(String uid) implements Work {}
 
-    private final Map<String, Item> items = new HashMap<>();
+    private final Map<String, GraphNode> items = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
     /** Adds or updates an object, and returns the resulting work. */
-    synchronized List<Work> put(Item now) {
-        Item before = items.put(now.uid(), now);
+    synchronized List<Work> put(GraphNode now) {
+        GraphNode before = items.put(now.uid(), now);
         if (before != null && before.hasSameOwnership(now)) {
             return List.of(); // the common case, such as a Lease renewal
         }
@@ -57,57 +57,57 @@ final class Graph {
         for (OwnerReference reference : now.owners()) {
             dependents.computeIfAbsent(reference.uid(), any -> new LinkedHashSet<>(2)).add(now.uid());
             OwnerReference known = before == null ? null : before.reference(reference.uid());
-            Item owner = items.get(reference.uid());
+            GraphNode owner = items.get(reference.uid());
             if (!Objects.equals(known, reference)) {
                 later |= owner == null;
-                examine |= owner != null && (!owner.isMeantBy(now, reference) || owner.waitsForDependents());
+                examine |= owner != null && (!owner.isReferencedBy(now, reference) || owner.waitsForDependents());
             }
         }
         if (examine) {
-            work.add(new Examine(now.uid()));
+            work.add(new AttemptToDelete(now.uid()));
         } else if (later) {
-            work.add(new ExamineLater(now.uid()));
+            work.add(new AttemptToDeleteLater(now.uid()));
         }
         transitions(before, now, work);
         return work;
     }
 
-    private void transitions(@Nullable Item before, Item now, List<Work> work) {
+    private void transitions(@Nullable GraphNode before, GraphNode now, List<Work> work) {
         if (now.orphansDependents()) {
             if (before == null || !before.orphansDependents()) {
-                work.add(new Release(now.uid()));
+                work.add(new AttemptToOrphan(now.uid()));
             }
         } else if (now.waitsForDependents() && (before == null || !before.waitsForDependents())) {
-            of(now.uid()).forEach(dependent -> work.add(new Examine(dependent)));
-            work.add(new Examine(now.uid()));
+            of(now.uid()).forEach(dependent -> work.add(new AttemptToDelete(dependent)));
+            work.add(new AttemptToDelete(now.uid()));
         }
     }
 
     /** Enqueues the owners whose deletion this object no longer blocks. */
-    private void unblockedOwners(Item before, Item now, List<Work> work) {
+    private void unblockedOwners(GraphNode before, GraphNode now, List<Work> work) {
         for (OwnerReference reference : before.owners()) {
             OwnerReference after = now.reference(reference.uid());
             if (reference.blockOwnerDeletion() && (after == null || !after.blockOwnerDeletion())) {
-                work.add(new Examine(reference.uid()));
+                work.add(new AttemptToDelete(reference.uid()));
             }
         }
     }
 
     /** Removes a deleted object, and returns the resulting work. */
     synchronized List<Work> remove(String uid) {
-        Item gone = items.remove(uid);
+        GraphNode gone = items.remove(uid);
         if (gone == null) {
             return List.of();
         }
         List<Work> work = new ArrayList<>();
         for (OwnerReference reference : gone.owners()) {
             unlink(reference.uid(), uid);
-            Item owner = items.get(reference.uid());
+            GraphNode owner = items.get(reference.uid());
             if (owner != null && owner.waitsForDependents()) {
-                work.add(new Examine(owner.uid()));
+                work.add(new AttemptToDelete(owner.uid()));
             }
         }
-        of(uid).forEach(dependent -> work.add(new Examine(dependent)));
+        of(uid).forEach(dependent -> work.add(new AttemptToDelete(dependent)));
         return work;
     }
 
@@ -125,12 +125,12 @@ final class Graph {
         return dependents.getOrDefault(uid, Set.of());
     }
 
-    synchronized @Nullable Item get(String uid) {
+    synchronized @Nullable GraphNode get(String uid) {
         return items.get(uid);
     }
 
     /** Returns the objects with an owner reference to this UID. */
-    synchronized List<Item> dependentsOf(String uid) {
+    synchronized List<GraphNode> dependentsOf(String uid) {
         return of(uid).stream().map(items::get).filter(Objects::nonNull).toList();
     }
 
@@ -139,13 +139,13 @@ final class Graph {
     }
 
     /** Returns all outstanding work in the current graph, with which a new leader starts. */
-    List<Work> everythingOpen() {
-        List<Item> all;
+    List<Work> pendingWork() {
+        List<GraphNode> all;
         synchronized (this) {
             all = new ArrayList<>(items.values());
         }
         List<Work> work = new ArrayList<>();
-        for (Item item : all) { // locks per item, so informers are blocked only briefly
+        for (GraphNode item : all) { // locks per item, so informers are blocked only briefly
             Work open = open(item);
             if (open != null) {
                 work.add(open);
@@ -154,15 +154,15 @@ final class Graph {
         return work;
     }
 
-    private synchronized @Nullable Work open(Item item) {
+    private synchronized @Nullable Work open(GraphNode item) {
         if (item.orphansDependents()) {
-            return new Release(item.uid());
+            return new AttemptToOrphan(item.uid());
         }
         boolean open = item.waitsForDependents();
         for (OwnerReference reference : item.owners()) {
-            Item owner = items.get(reference.uid());
-            open |= owner == null || !owner.isMeantBy(item, reference) || owner.waitsForDependents();
+            GraphNode owner = items.get(reference.uid());
+            open |= owner == null || !owner.isReferencedBy(item, reference) || owner.waitsForDependents();
         }
-        return open ? new Examine(item.uid()) : null;
+        return open ? new AttemptToDelete(item.uid()) : null;
     }
 }

@@ -40,7 +40,7 @@ sealed interface Verdict {
      * @param states the states of its owners, in the order of its owner references
      * @param dependents its dependents
      */
-    static Verdict of(Item item, List<OwnerState> states, List<Item> dependents) {
+    static Verdict of(GraphNode item, List<OwnerState> states, List<GraphNode> dependents) {
         if (item.owners().isEmpty()) {
             return new Keep();
         }
@@ -62,7 +62,7 @@ sealed interface Verdict {
             return dispensable.isEmpty() ? new Keep() : new DropOwners(dispensable);
         }
         if (waiting && !dependents.isEmpty()) {
-            return new Delete("Foreground", dependents.stream().anyMatch(Item::waitsForDependents));
+            return new Delete("Foreground", dependents.stream().anyMatch(GraphNode::waitsForDependents));
         }
         return new Delete(item.orphan() ? "Orphan" : item.foreground() ? "Foreground" : "Background", false);
     }

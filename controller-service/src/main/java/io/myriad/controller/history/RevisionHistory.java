@@ -28,7 +28,7 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.CachedObject;
-import io.myriad.controller.model.Claims;
+import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.pods.Ownership;
 
@@ -119,7 +119,7 @@ public final class RevisionHistory {
                 informer.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, workload.meta().uid()));
         candidates.addAll(informer.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER,
                 ClusterInformers.orphansOf(key.namespace())));
-        Claims<CachedObject> claims = Claims.of(workload, candidates, CachedObject::meta);
+        ControllerRefClaims<CachedObject> claims = ControllerRefClaims.of(workload, candidates, CachedObject::meta);
         if (!claims.adoptable().isEmpty() && Ownership.mayAdopt(client, resource, workload)) {
             for (CachedObject orphan : claims.adoptable()) {
                 ApiErrors.ignoreNotFound(() -> {

@@ -22,7 +22,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
-import io.myriad.controller.pods.OwnerWaker;
+import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
@@ -43,10 +43,10 @@ public final class JobController implements Controller {
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final PodClaimer claimer;
     private final JobWriter writer;
-    private final TrackedOrphans orphans;
+    private final OrphanPodFinalizerRemover orphans;
     private final Informer<Pod> pods;
     /** The state of each Job between syncs, by Job UID. */
-    private final Map<String, JobMemory> memories = new ConcurrentHashMap<>();
+    private final Map<String, JobExpectations> memories = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
     /** @param workers the number of Jobs synced concurrently */
@@ -59,11 +59,11 @@ public final class JobController implements Controller {
         this.claimer = new PodClaimer(Resources.JOBS, context.client(), pods, podWriter, writes, JobPod.FINALIZER);
         this.writer = new JobWriter(context, podWriter, recorder, writes, metrics);
         this.loop = ControlLoop.over(jobs, context, workers, RETRY, this::reconcile);
-        this.orphans = new TrackedOrphans(workers, podWriter, context);
+        this.orphans = new OrphanPodFinalizerRemover(workers, podWriter, context);
         jobs.addHandler(new JobHandler());
-        pods.addHandler(new OwnerWaker("Job", jobs, this::podsChanged,
+        pods.addHandler(new OwnerEnqueuer("Job", jobs, this::podsChanged,
                 key -> loop.enqueueAfter(key, READINESS_MILLIS)));
-        pods.addHandler(new EndedPodCounter(metrics));
+        pods.addHandler(new TerminatedPodCounter(metrics));
     }
 
     private void podsChanged(ObjectKey key) {
@@ -140,7 +140,7 @@ public final class JobController implements Controller {
             return Requeue.NONE;
         }
         List<Pod> owned = claimer.claim(job);
-        JobMemory memory = memories.computeIfAbsent(job.meta().uid(), any -> new JobMemory());
+        JobExpectations memory = memories.computeIfAbsent(job.meta().uid(), any -> new JobExpectations());
         if (!memory.catchUp(owned, pods)) {
             return Requeue.RETRY;
         }

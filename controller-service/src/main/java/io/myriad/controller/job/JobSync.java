@@ -17,7 +17,7 @@ import io.myriad.controller.model.Pod;
 final class JobSync {
     private final CachedObject job;
     private final ObjectNode tree;
-    private final JobMemory memory;
+    private final JobExpectations memory;
     private final JobWriter writer;
     private final JobSpec spec;
     private final JobStatus status;
@@ -29,7 +29,7 @@ final class JobSync {
      * @param tree a mutable copy of the Job
      * @param owned the Job's pods
      */
-    JobSync(CachedObject job, ObjectNode tree, List<Pod> owned, JobMemory memory, JobWriter writer) {
+    JobSync(CachedObject job, ObjectNode tree, List<Pod> owned, JobExpectations memory, JobWriter writer) {
         this.job = job;
         this.tree = tree;
         this.memory = memory;
@@ -59,7 +59,7 @@ final class JobSync {
         status.number("active", pods.active().size());
         status.optional("ready", pods.ready());
         status.optional("terminating", pods.terminating());
-        Tally tally = Tally.of(spec, status, pods);
+        JobProgress tally = JobProgress.of(spec, status, pods);
         PodBackoff backoff = memory.backoff.after(tally.newlySucceeded(), tally.newlyFailed());
         Outcome outcome = Outcome.decided(status);
         if (outcome == null) {
@@ -92,7 +92,7 @@ final class JobSync {
         return again;
     }
 
-    private void carryOut(PodPlan plan, Tally tally) {
+    private void carryOut(PodPlan plan, JobProgress tally) {
         action = "tracking";
         if (!plan.delete().isEmpty()) {
             action = "pods_deleted";
@@ -111,7 +111,7 @@ final class JobSync {
         status.optional("ready", status.number("ready") - (int) surplus.stream().filter(Pod::ready).count());
     }
 
-    private void create(PodPlan plan, Tally tally) {
+    private void create(PodPlan plan, JobProgress tally) {
         JobPodTemplate template = new JobPodTemplate(job.reference(), spec, tree.path("spec").path("template"));
         List<ObjectNode> made = new ArrayList<>(plan.create());
         for (int i = 0; i < plan.create(); i++) {
@@ -145,8 +145,8 @@ final class JobSync {
         }
     }
 
-    private void count(Tally tally, @Nullable Outcome outcome, PodBackoff backoff) {
-        Counting counting = Counting.into(status, spec, pods, tally, outcome, job.meta().terminating());
+    private void count(JobProgress tally, @Nullable Outcome outcome, PodBackoff backoff) {
+        FinishedPodAccounting counting = FinishedPodAccounting.into(status, spec, pods, tally, outcome, job.meta().terminating());
         if (outcome != null) {
             status.condition(outcome.decided(), true, outcome.reason(), outcome.message(), now);
         }

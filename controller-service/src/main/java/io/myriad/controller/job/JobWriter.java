@@ -31,7 +31,7 @@ record JobWriter(ControllerContext context, PodWriter pods, EventRecorder record
      * Finds the pods that the previous leader already counted. After a failover the pod cache may lag behind the Job
      * cache and show a finalizer that has been removed.
      */
-    void confirm(CachedObject job, List<Pod> owned, JobMemory memory) {
+    void confirm(CachedObject job, List<Pod> owned, JobExpectations memory) {
         Informer<Pod> cache = context.informers().pods();
         if (!memory.confirmed && !cache.hasSeen(Long.parseLong(job.meta().resourceVersion()))) {
             for (Pod pod : owned) {
@@ -52,11 +52,11 @@ record JobWriter(ControllerContext context, PodWriter pods, EventRecorder record
         });
     }
 
-    void delete(CachedObject job, List<Pod> surplus, JobMemory memory) {
+    void delete(CachedObject job, List<Pod> surplus, JobExpectations memory) {
         pods.delete(job.reference(), surplus, pod -> memory.deleted.add(pod.meta().uid()));
     }
 
-    void release(List<Pod> counted, JobPods all, JobMemory memory) {
+    void release(List<Pod> counted, JobPods all, JobExpectations memory) {
         pods.removeFinalizer(counted, JobPod.FINALIZER, pod -> {
             memory.released.add(pod.meta().uid());
             all.released(pod);

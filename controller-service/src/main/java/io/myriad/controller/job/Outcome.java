@@ -38,7 +38,7 @@ record Outcome(boolean success, String reason, String message) {
     }
 
     /** Returns the outcome determined by the finished pods and the active deadline, or null if the Job continues. */
-    static @Nullable Outcome of(JobSpec spec, JobPods pods, Tally tally, @Nullable Instant start, Instant now) {
+    static @Nullable Outcome of(JobSpec spec, JobPods pods, JobProgress tally, @Nullable Instant start, Instant now) {
         for (Pod pod : pods.tracked()) {
             String message = pods.failed(pod) ? spec.failurePolicy().judge(pod).message() : null;
             if (message != null) {
@@ -54,7 +54,7 @@ record Outcome(boolean success, String reason, String message) {
         return spec.indexed() ? ofIndexes(spec, tally) : null;
     }
 
-    private static @Nullable Outcome ofIndexes(JobSpec spec, Tally tally) {
+    private static @Nullable Outcome ofIndexes(JobSpec spec, JobProgress tally) {
         int failed = tally.failedIndexes().size();
         Integer limit = spec.failedIndexesMax();
         if (limit != null && failed > limit) {

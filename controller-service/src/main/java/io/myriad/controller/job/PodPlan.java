@@ -25,7 +25,7 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
     /** Maximum number of pods created or deleted in one sync, so that large Jobs do not starve others. */
     static final int BURST_MAX = 500;
 
-    static PodPlan of(JobSpec spec, JobPods pods, Tally tally, PodBackoff backoff, Instant now) {
+    static PodPlan of(JobSpec spec, JobPods pods, JobProgress tally, PodBackoff backoff, Instant now) {
         if (spec.suspended()) {
             return deleting(pods.active());
         }
@@ -58,7 +58,7 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
      * Returns the desired number of active pods. Once a Job without {@code completions} has a success, its pods finish
      * and none is replaced.
      */
-    private static int wanted(JobSpec spec, Tally tally, int active) {
+    private static int wanted(JobSpec spec, JobProgress tally, int active) {
         Integer completions = spec.completions();
         if (completions == null) {
             return tally.succeeded() > 0 ? active : spec.parallelism();
@@ -66,12 +66,12 @@ record PodPlan(List<Pod> delete, int create, List<Integer> indexes, Map<Integer,
         return Math.max(0, Math.min(completions - tally.succeeded(), spec.parallelism()));
     }
 
-    private static List<Integer> pending(JobSpec spec, JobPods pods, Tally tally, int count) {
+    private static List<Integer> pending(JobSpec spec, JobPods pods, JobProgress tally, int count) {
         return tally.endedIndexes().plus(pods.occupied()).missing(count, spec.indexes());
     }
 
     /** Plans pods with a separate backoff for each index. */
-    private static PodPlan ofIndexes(JobSpec spec, JobPods pods, Tally tally, int missing, Instant now) {
+    private static PodPlan ofIndexes(JobSpec spec, JobPods pods, JobProgress tally, int missing, Instant now) {
         Map<Integer, Pod> replaced = pods.awaitingReplacement(tally.endedIndexes());
         List<Integer> ready = new ArrayList<>();
         long wait = Long.MAX_VALUE;

@@ -50,7 +50,7 @@ public final class NamespaceController implements LoopController {
      * The deletion progress of a namespace: its start time, the number of attempts without progress, and the remaining
      * objects.
      */
-    private record Progress(long startedNanos, int vain, int left) {}
+    private record Progress(long startedNanos, int stalledAttempts, int left) {}
 
     private final ControllerContext context;
     private final Discovery discovery;
@@ -104,7 +104,7 @@ public final class NamespaceController implements LoopController {
         }
         report(key, emptying);
         int left = emptying.objectsLeft();
-        int vain = left < known.left ? 0 : known.vain + 1;
+        int vain = left < known.left ? 0 : known.stalledAttempts + 1;
         progress.put(key, new Progress(known.startedNanos, vain, left));
         return Requeue.after(BACKOFF.delayMillis(vain));
     }

@@ -100,7 +100,7 @@ public final class NodeIpamController implements LoopController {
                 if (ranges.get(i).mark(Cidr.parse(nodeRanges.get(i)), taken)) {
                     continue;
                 }
-            } catch (IllegalArgumentException invalid) {
+            } catch (IllegalArgumentException e) {
                 // Logged below.
             }
             log.debug("Node {} has addresses from elsewhere: {}", node.name(), nodeRanges.get(i));
@@ -146,12 +146,12 @@ public final class NodeIpamController implements LoopController {
         try {
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, nodes,
                     context.client().patch(ApiPath.of(Resources.NODES).named(key.name()), PatchType.STRATEGIC, patch)));
-        } catch (StatusException refused) {
+        } catch (StatusException e) {
             // Release only after a definite rejection. If the outcome is unknown, the CIDRs stay allocated until the
             // next start.
             mark(key, taken, false);
             record(key, node, "CIDRAssignmentFailed");
-            throw refused;
+            throw e;
         }
         return Requeue.NONE;
     }

@@ -1,5 +1,6 @@
 package io.myriad.controller.nodelifecycle;
 
+import io.myriad.control.client.ApiClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class NodeLifecycleController implements Controller {
     private static final String ALL = "";
     private static final int WORKERS = 16;
     /** Missing this many consecutive monitor periods means that the process was suspended. */
-    private static final int MISSED_SURVEYS = 4;
+    private static final int MISSED_MONITOR_PERIODS = 4;
     /** Nodes whose grace periods end within this window are checked together, which saves thousands of wake-ups. */
     private static final long CHECKS_TOGETHER_NANOS = 500_000_000;
     private static final List<String> KUBELET_CONDITIONS = List.of("Ready", "MemoryPressure", "DiskPressure",
@@ -68,7 +69,7 @@ public final class NodeLifecycleController implements Controller {
     private final Informer<String> leases;
     private final EventRecorder recorder;
     private final Heartbeats heartbeats;
-    private final EvictionRateLimiter pace = new EvictionRateLimiter();
+    private final EvictionRateLimiter rateLimiter = new EvictionRateLimiter();
     private final ConsistencyStore<String> writes = new ConsistencyStore<>();
     private final ControlLoop<String> loop;
     private final ControlLoop<String> zoneLoop;
@@ -88,7 +89,7 @@ public final class NodeLifecycleController implements Controller {
                 .select(Selection.METADATA));
         this.recorder = context.recorder("node-controller");
         this.heartbeats = new Heartbeats(context.nanoTime(),
-                TimeUnit.MILLISECONDS.toNanos(MISSED_SURVEYS * options.monitorPeriodMillis()),
+                TimeUnit.MILLISECONDS.toNanos(MISSED_MONITOR_PERIODS * options.monitorPeriodMillis()),
                 TimeUnit.MILLISECONDS.toNanos(options.monitorPeriodMillis()),
                 TimeUnit.MILLISECONDS.toNanos(options.monitorGracePeriodMillis() / 2));
         this.metrics = new ZoneMetrics(context.registry());
@@ -96,7 +97,7 @@ public final class NodeLifecycleController implements Controller {
         this.loop = new ControlLoop<>(context, WORKERS, () -> nodes.keys().stream().map(ObjectKey::name).toList(),
                 this::reconcile);
         this.zoneLoop = new ControlLoop<>(context.named(context.name() + "-zones"), 1, () -> List.of(ALL),
-                key -> survey());
+                key -> updateZoneStates());
         leases.addHandler(heartbeats.ofLeases());
         nodes.addHandler(heartbeats.ofNodes());
         nodes.addHandler(new NodeHandler());
@@ -173,21 +174,21 @@ public final class NodeLifecycleController implements Controller {
 
         private void wake(Pod pod) {
             Node node = pod.ready() ? nodes.get("", pod.nodeName()) : null;
-            if (node != null && !NodeTaints.lostKey(node).isEmpty()) {
+            if (node != null && !NodeTaints.noExecuteTaintKey(node).isEmpty()) {
                 loop.enqueue(pod.nodeName());
             }
         }
     }
 
     /** Recomputes the state of all zones, once per monitor period. */
-    private Requeue survey() {
+    private Requeue updateZoneStates() {
         heartbeats.awake();
         Zones before = zones;
         Zones now = Zones.of(nodes.values(), options);
         zones = now;
         metrics.surveyed(now);
-        if (now.allLost() != before.allLost()) {
-            if (now.allLost()) {
+        if (now.allFullyDisrupted() != before.allFullyDisrupted()) {
+            if (now.allFullyDisrupted()) {
                 log.warn("No node is ready, suspending evictions");
             } else {
                 log.info("Some nodes are ready again, resuming evictions");
@@ -218,7 +219,7 @@ public final class NodeLifecycleController implements Controller {
             return Requeue.RETRY; // continues once the informer has observed the write
         }
         Requeue again = taint(name, node);
-        if (!NodeTaints.lostKey(node).isEmpty()) {
+        if (!NodeTaints.noExecuteTaintKey(node).isEmpty()) {
             markPodsNotReady(name);
         }
         reconcileLabels(name, node);
@@ -302,13 +303,13 @@ public final class NodeLifecycleController implements Controller {
      * taint.
      */
     private Requeue taint(String name, Node node) {
-        boolean lost = !NodeTaints.lostKey(node).isEmpty();
+        boolean lost = !NodeTaints.noExecuteTaintKey(node).isEmpty();
         boolean noExecute = false;
         long again = 0;
-        if (lost && !zones.allLost()) {
-            noExecute = NodeTaints.markedLost(node);
+        if (lost && !zones.allFullyDisrupted()) {
+            noExecute = NodeTaints.hasNoExecuteTaint(node);
             if (!noExecute) {
-                again = pace.admit(node.zone(), zones.evictionsPerSecond(node.zone()),
+                again = rateLimiter.admit(node.zone(), zones.evictionsPerSecond(node.zone()),
                         context.nanoTime().getAsLong());
                 noExecute = again == 0;
             }
@@ -332,7 +333,7 @@ public final class NodeLifecycleController implements Controller {
         }
         writes.wrote(name, nodes,
                 context.client().patch(ApiPath.of(Resources.NODES).named(name), PatchType.MERGE, patch));
-        if (noExecute && !NodeTaints.markedLost(node)) {
+        if (noExecute && !NodeTaints.hasNoExecuteTaint(node)) {
             metrics.evicted(node.zone());
         }
         return Requeue.after(again);
@@ -353,7 +354,7 @@ public final class NodeLifecycleController implements Controller {
                     .named(pod.meta().name()).sub("status"), PatchType.STRATEGIC, patch));
         }
         for (CompletableFuture<ObjectNode> one : asked) {
-            ApiErrors.ignoreNotFound(() -> writes.wrote(name, pods, io.myriad.control.client.ApiClient.await(one)));
+            ApiErrors.ignoreNotFound(() -> writes.wrote(name, pods, ApiClient.await(one)));
         }
     }
 

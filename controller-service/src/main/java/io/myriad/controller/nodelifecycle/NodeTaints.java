@@ -44,7 +44,7 @@ final class NodeTaints {
         if (node.unschedulable()) {
             wanted.add(new Taint(UNSCHEDULABLE, "", Taint.Effect.NO_SCHEDULE, now));
         }
-        String lost = lostKey(node);
+        String lost = noExecuteTaintKey(node);
         if (noExecute && !lost.isEmpty()) {
             wanted.add(new Taint(lost, "", Taint.Effect.NO_EXECUTE, noExecuteSince(node, now)));
         }
@@ -92,7 +92,7 @@ final class NodeTaints {
      * Returns the key of the NoExecute taint for the node's Ready condition; empty if the node is ready or has never
      * reported.
      */
-    static String lostKey(Node node) {
+    static String noExecuteTaintKey(Node node) {
         return switch (node.ready()) {
             case "False" -> NOT_READY;
             case "Unknown" -> UNREACHABLE;
@@ -101,7 +101,7 @@ final class NodeTaints {
     }
 
     /** Whether the node already has the not-ready or unreachable NoExecute taint. */
-    static boolean markedLost(Node node) {
+    static boolean hasNoExecuteTaint(Node node) {
         return node.taints().stream().anyMatch(NodeTaints::isNodeNoExecuteTaint);
     }
 }

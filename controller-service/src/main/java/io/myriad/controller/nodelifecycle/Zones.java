@@ -62,14 +62,14 @@ final class Zones {
     }
 
     /** Whether all zones are fully disrupted: no node is ready. */
-    boolean allLost() {
+    boolean allFullyDisrupted() {
         return !zones.isEmpty() && zones.keySet().stream().allMatch(zone -> state(zone) == State.FULL_DISRUPTION);
     }
 
     /** Returns the number of nodes per second that may be tainted in a zone, or 0 if evictions are suspended. */
     double evictionsPerSecond(String zone) {
         return switch (state(zone)) {
-            case NORMAL, FULL_DISRUPTION -> allLost() ? 0 : options.evictionRate();
+            case NORMAL, FULL_DISRUPTION -> allFullyDisrupted() ? 0 : options.evictionRate();
             case PARTIAL_DISRUPTION -> {
                 Zone counts = zones.getOrDefault(zone, new Zone(0, 0));
                 boolean large = counts.ready + counts.notReady > options.largeClusterNodes();

@@ -26,7 +26,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
     private final ControllerContext context;
     private final AutoscalerOptions options;
     private final Informer<CachedObject> autoscalers;
-    private final ScalingRound.Tools tools;
+    private final AutoscalerSync.Dependencies tools;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     /** Kept in memory only, as upstream: a new leader starts from the current replica counts. */
     private final Map<ObjectKey, ScalingHistory> histories = new ConcurrentHashMap<>();
@@ -38,7 +38,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         this.context = context;
         this.options = options;
         this.autoscalers = context.informers().horizontalPodAutoscalers();
-        this.tools = new ScalingRound.Tools(context.client(), discovery, new MetricsClient(context.client(), discovery),
+        this.tools = new AutoscalerSync.Dependencies(context.client(), discovery, new MetricsClient(context.client(), discovery),
                 new TargetPods(context.client()), context.recorder("horizontal-pod-autoscaler"), options,
                 new AutoscalerMetrics(context.registry()));
         this.loop = ControlLoop.over(autoscalers, context, workers, this::reconcile);
@@ -88,7 +88,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         }
         ObjectNode tree = autoscaler.tree();
         JsonNode before = tree.path("status").deepCopy();
-        ScalingHistory history = new ScalingRound(tools, autoscaler.reference(), tree, context.clock().instant())
+        ScalingHistory history = new AutoscalerSync(tools, autoscaler.reference(), tree, context.clock().instant())
                 .run(histories.get(key));
         if (history != null) {
             histories.put(key, history);

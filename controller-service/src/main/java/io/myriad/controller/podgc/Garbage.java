@@ -21,7 +21,7 @@ final class Garbage {
      * Returns the terminated pods above the threshold, evicted ones first and then the oldest; none if the threshold is
      * 0.
      */
-    static List<Pod> ended(Collection<Pod> pods, int keptMax) {
+    static List<Pod> terminatedAboveThreshold(Collection<Pod> pods, int keptMax) {
         if (keptMax == 0) {
             return List.of();
         }
@@ -46,7 +46,7 @@ final class Garbage {
      *
      * @param nodes looks up a node by name
      */
-    static boolean unconfirmed(Pod pod, Function<String, @Nullable Node> nodes) {
+    static boolean isStuckTerminating(Pod pod, Function<String, @Nullable Node> nodes) {
         if (!pod.meta().terminating()) {
             return false;
         }

@@ -75,11 +75,11 @@ public final class PodGarbageCollector implements LoopController {
                 ending.add(pod);
             }
         }
-        for (Pod pod : Garbage.ended(ending, endedMax)) {
+        for (Pod pod : Garbage.terminatedAboveThreshold(ending, endedMax)) {
             remove(pod, "");
         }
         for (Pod pod : ending) {
-            if (Garbage.unconfirmed(pod, name -> nodes.get("", name))) {
+            if (Garbage.isStuckTerminating(pod, name -> nodes.get("", name))) {
                 remove(pod, "");
             }
         }

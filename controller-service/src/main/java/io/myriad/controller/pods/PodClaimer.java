@@ -11,7 +11,7 @@ import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.model.CachedObject;
-import io.myriad.controller.model.Claims;
+import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 
@@ -67,7 +67,7 @@ public final class PodClaimer {
                 candidates.add(orphan);
             }
         }
-        Claims<Pod> claims = Claims.of(workload, candidates, Pod::meta, suitable);
+        ControllerRefClaims<Pod> claims = ControllerRefClaims.of(workload, candidates, Pod::meta, suitable);
         for (Pod pod : claims.released()) {
             ApiErrors.ignoreNotFound(
                     () -> writes.wrote(key, pods, writer.release(workload.reference(), pod, finalizer)));

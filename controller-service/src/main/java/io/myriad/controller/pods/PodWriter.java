@@ -29,7 +29,7 @@ import io.myriad.controller.model.Pod;
 /** Creates, deletes, adopts and releases pods for a controller, concurrently, and records upstream's events. */
 public final class PodWriter {
     /** Formats event messages, which differ between controllers. */
-    public interface Wording {
+    public interface EventMessages {
         /** Returns a success message, such as {@code Created pod: web-0}. */
         String done(String verb, ObjectReference owner, String pod);
 
@@ -38,7 +38,7 @@ public final class PodWriter {
     }
 
     /** The messages that most controllers use. */
-    private static final Wording PLAIN = new Wording() {
+    private static final EventMessages PLAIN = new EventMessages() {
         @Override
         public String done(String verb, ObjectReference owner, String pod) {
             return verb + "d pod: " + pod;
@@ -52,13 +52,13 @@ public final class PodWriter {
 
     private final ApiClient client;
     private final EventRecorder recorder;
-    private final Wording wording;
+    private final EventMessages wording;
 
     public PodWriter(ApiClient client, EventRecorder recorder) {
         this(client, recorder, PLAIN);
     }
 
-    public PodWriter(ApiClient client, EventRecorder recorder, Wording wording) {
+    public PodWriter(ApiClient client, EventRecorder recorder, EventMessages wording) {
         this.client = client;
         this.recorder = recorder;
         this.wording = wording;

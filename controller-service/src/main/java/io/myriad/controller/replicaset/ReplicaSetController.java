@@ -30,9 +30,9 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.CountDelays;
-import io.myriad.controller.pods.DeletedPods;
-import io.myriad.controller.pods.OwnerWaker;
+import io.myriad.controller.pods.StatusBatchDelays;
+import io.myriad.controller.pods.DeletionExpectations;
+import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
@@ -66,8 +66,8 @@ public final class ReplicaSetController implements LoopController {
     private final PodWriter writer;
     private final PodClaimer claimer;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted;
-    private final CountDelays countDelays = new CountDelays();
+    private final DeletionExpectations deleted;
+    private final StatusBatchDelays countDelays = new StatusBatchDelays();
     private final ControlLoop<ObjectKey> loop;
 
     /** @param workers the number of objects synced concurrently */
@@ -80,10 +80,10 @@ public final class ReplicaSetController implements LoopController {
         this.pods = context.informers().pods();
         this.writer = new PodWriter(context.client(), context.recorder(variant.eventSource));
         this.claimer = new PodClaimer(variant.resource, context.client(), pods, writer, writes);
-        this.deleted = new DeletedPods(context.informers().pods());
+        this.deleted = new DeletionExpectations(context.informers().pods());
         this.loop = ControlLoop.over(workloads, context, workers, this::reconcile);
         workloads.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new OwnerWaker(variant.kind, workloads, loop::enqueue, this::count));
+        pods.addHandler(new OwnerEnqueuer(variant.kind, workloads, loop::enqueue, this::count));
     }
 
     @Override

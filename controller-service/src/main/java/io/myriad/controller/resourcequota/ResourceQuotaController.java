@@ -112,14 +112,14 @@ public final class ResourceQuotaController implements LoopController {
             quota.set("status", status);
             context.client().update(path.sub("status"), quota);
             return Requeue.after(PERIOD_MILLIS);
-        } catch (StatusException refused) {
-            if (refused.status().reason() == StatusReason.NOT_FOUND) {
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.NOT_FOUND) {
                 return Requeue.NONE;
             }
-            if (refused.status().reason() == StatusReason.CONFLICT) {
+            if (e.status().reason() == StatusReason.CONFLICT) {
                 return Requeue.after(GATHER_MILLIS);
             }
-            throw refused;
+            throw e;
         }
     }
 

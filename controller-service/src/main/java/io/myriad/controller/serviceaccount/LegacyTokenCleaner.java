@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,7 @@ public final class LegacyTokenCleaner implements LoopController {
     private static @Nullable LocalDate date(JsonNode text) {
         try {
             return LocalDate.parse(text.asString(""));
-        } catch (DateTimeException none) {
+        } catch (DateTimeException e) {
             return null;
         }
     }
@@ -126,7 +127,7 @@ public final class LegacyTokenCleaner implements LoopController {
     private boolean isMounted(ApiObject secret) {
         for (ApiObject pod : list(Resources.PODS, secret.namespace(), Selection.ALL)) {
             JsonNode spec = pod.tree().path("spec");
-            if (java.util.stream.Stream.of("secretName", "name", "secretRef", "secretKeyRef").anyMatch(
+            if (Stream.of("secretName", "name", "secretRef", "secretKeyRef").anyMatch(
                     field -> spec.findValues(field).stream()
                             .anyMatch(value -> value.asString("").equals(secret.name())))) {
                 return true;

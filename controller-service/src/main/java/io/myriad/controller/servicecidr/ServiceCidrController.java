@@ -77,7 +77,7 @@ public final class ServiceCidrController implements LoopController {
             report(range, "True", "", READY);
             return Requeue.NONE;
         }
-        if (!range.isDispensable(ranges.values(), addresses.values())) {
+        if (!range.canBeDeleted(ranges.values(), addresses.values())) {
             report(range, "False", "Terminating", IN_USE);
             return Requeue.NONE;
         }

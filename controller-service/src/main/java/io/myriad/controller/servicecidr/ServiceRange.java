@@ -45,7 +45,7 @@ record ServiceRange(String name, List<Cidr> ranges, @Nullable Instant deleted, b
      * @param all all ServiceCIDRs
      * @param used the allocated Service IPs
      */
-    boolean isDispensable(Collection<ServiceRange> all, Collection<Cidr> used) {
+    boolean canBeDeleted(Collection<ServiceRange> all, Collection<Cidr> used) {
         List<ServiceRange> others = all.stream().filter(one -> !one.name.equals(name)).toList();
         return ranges.stream().allMatch(range -> others.stream().anyMatch(other -> other.contains(range)))
                 || used.stream().filter(this::contains)

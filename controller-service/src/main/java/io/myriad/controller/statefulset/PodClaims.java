@@ -129,7 +129,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
     }
 
     /** Updates the owner references of a pod's claims to match the retention policy. */
-    void mend(Pod pod) {
+    void updateOwners(Pod pod) {
         for (CachedObject claim : existing(set.ordinal(pod))) {
             if (set.retention().hasUnexpectedController(claim.meta().owners(), owner, pod)) {
                 access.recorder.record(Event.warning(owner, "ConflictingController", "PersistentVolumeClaim "

@@ -38,9 +38,9 @@ import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.CountDelays;
-import io.myriad.controller.pods.DeletedPods;
-import io.myriad.controller.pods.OwnerWaker;
+import io.myriad.controller.pods.StatusBatchDelays;
+import io.myriad.controller.pods.DeletionExpectations;
+import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
@@ -57,8 +57,8 @@ public final class StatefulSetController implements LoopController {
     private final RevisionHistory history;
     private final EventRecorder recorder;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
-    private final DeletedPods deleted;
-    private final CountDelays countDelays = new CountDelays();
+    private final DeletionExpectations deleted;
+    private final StatusBatchDelays countDelays = new StatusBatchDelays();
     private final ControlLoop<ObjectKey> loop;
 
     /** @param workers the number of objects synced concurrently */
@@ -67,15 +67,15 @@ public final class StatefulSetController implements LoopController {
         this.sets = context.informers().statefulSets();
         this.pods = context.informers().pods();
         this.recorder = context.recorder("statefulset-controller");
-        this.writer = new PodWriter(context.client(), recorder, new EventWording());
+        this.writer = new PodWriter(context.client(), recorder, new StatefulSetEventMessages());
         this.claimer = new PodClaimer(Resources.STATEFUL_SETS, context.client(), pods, writer, writes);
         this.claims = new PodClaims.Access(context.client(), context.informers().volumeClaims(), recorder);
-        this.deleted = new DeletedPods(context.informers().pods());
+        this.deleted = new DeletionExpectations(context.informers().pods());
         this.loop = ControlLoop.over(sets, context, workers, this::reconcile);
         this.history = new RevisionHistory(Resources.STATEFUL_SETS, KIND, "controller.kubernetes.io/hash", context,
                 writes, loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new OwnerWaker(KIND, sets, loop::enqueue,
+        pods.addHandler(new OwnerEnqueuer(KIND, sets, loop::enqueue,
                 key -> loop.enqueueAfter(key, countDelays.millis(key))));
         claims.informer().addHandler(new ClaimHandler());
     }
@@ -188,7 +188,7 @@ public final class StatefulSetController implements LoopController {
             StatefulSetPlan plan = StatefulSetPlan.of(set, owned, podClaims, newest.name(), now);
             Set<String> gone = deleted.among(key, owned);
             delete(plan.ended(), gone);
-            plan.mended().forEach(this::mend);
+            plan.toRepair().forEach(this::repair);
             for (Pod pod : plan.pending()) {
                 ApiClient.await(podClaims.create(set.ordinal(pod)));
             }
@@ -219,9 +219,9 @@ public final class StatefulSetController implements LoopController {
         /**
          * Repairs a pod's identity labels and claim owners, which users may have changed or an adopted pod may lack.
          */
-        private void mend(Pod pod) {
+        private void repair(Pod pod) {
             String name = pod.meta().name();
-            podClaims.mend(pod);
+            podClaims.updateOwners(pod);
             if (!set.wants(set.ordinal(pod))) {
                 return; // the pod is condemned
             }
@@ -230,12 +230,12 @@ public final class StatefulSetController implements LoopController {
             ReplicaTemplate.identify(metadata.putObject("labels"), name, set.ordinal(pod));
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, pods, context.client().patch(
                     ApiPath.of(Resources.PODS).in(key.namespace()).named(name), PatchType.STRATEGIC, patch)));
-            recorder.record(Event.normal(owner, "SuccessfulUpdate", new EventWording().done("Update", owner, name)));
+            recorder.record(Event.normal(owner, "SuccessfulUpdate", new StatefulSetEventMessages().done("Update", owner, name)));
         }
     }
 
     /** Formats the messages of a StatefulSet's pod events. */
-    private static final class EventWording implements PodWriter.Wording {
+    private static final class StatefulSetEventMessages implements PodWriter.EventMessages {
         @Override
         public String done(String verb, ObjectReference owner, String pod) {
             return verb + " Pod " + pod + " in StatefulSet " + owner.name() + " successful";

@@ -13,13 +13,13 @@ import io.myriad.controller.model.Pod;
  * a time, and only if all preceding pods are available. Has no side effects.
  *
  * @param ended the failed or succeeded pods to delete
- * @param mended the pods whose identity labels or claim owners need repair
+ * @param toRepair the pods whose identity labels or claim owners need repair
  * @param pending the pending pods, which may be waiting for missing claims
  * @param missing the ordinals of the pods to create
  * @param condemned the pods to delete for scaling down
  * @param outdated the pods to delete for the rolling update
  */
-record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, List<Integer> missing,
+record StatefulSetPlan(List<Pod> ended, List<Pod> toRepair, List<Pod> pending, List<Integer> missing,
         List<Pod> condemned, List<Pod> outdated) {
     /** The label that names a pod's revision. */
     static final String REVISION = "controller-revision-hash";
@@ -78,7 +78,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
                     return plan;
                 }
             }
-            surplus.values().stream().filter(pod -> !claims.fit(pod)).forEach(plan.mended::add);
+            surplus.values().stream().filter(pod -> !claims.fit(pod)).forEach(plan.toRepair::add);
             if (set.ordered() && !surplus.isEmpty()) {
                 shrink();
                 return plan;
@@ -113,7 +113,7 @@ record StatefulSetPlan(List<Pod> ended, List<Pod> mended, List<Pod> pending, Lis
                 return false;
             }
             if (!pod.meta().name().equals(pod.meta().labels().get(POD_NAME)) || !claims.fit(pod)) {
-                plan.mended.add(pod);
+                plan.toRepair.add(pod);
             }
             return true;
         }

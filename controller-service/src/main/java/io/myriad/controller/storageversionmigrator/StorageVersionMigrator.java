@@ -43,7 +43,7 @@ public final class StorageVersionMigrator implements LoopController {
     private static final Set<StatusReason> TRANSIENT = Set.of(StatusReason.SERVER_TIMEOUT, StatusReason.TIMEOUT,
             StatusReason.TOO_MANY_REQUESTS, StatusReason.SERVICE_UNAVAILABLE, StatusReason.INTERNAL_ERROR);
     /** How long to wait for a resource to appear in discovery, since a new custom resource may not be served yet. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofMinutes(1);
     private static final int WORKERS = 5;
     private static final int PAGE = 500;
 
@@ -89,12 +89,12 @@ public final class StorageVersionMigrator implements LoopController {
             markDefinition(migration);
             put(status, "Running", "True", "MigrationRunning", "The migration is running");
         } else {
-            discovery.since(context.nanoTime().getAsLong() - PATIENCE.toNanos());
+            discovery.since(context.nanoTime().getAsLong() - DISCOVERY_TIMEOUT.toNanos());
             Optional<Discovery.ApiResource> resource = discovery.known().preferred().stream()
                     .filter(one -> one.name().group().equals(migration.group())
                             && one.name().resource().equals(migration.resource()))
                     .findFirst();
-            if (resource.isEmpty() && context.clock().instant().isBefore(migration.created().plus(PATIENCE))) {
+            if (resource.isEmpty() && context.clock().instant().isBefore(migration.created().plus(DISCOVERY_TIMEOUT))) {
                 discovery.since(context.nanoTime().getAsLong());
                 return false;
             }

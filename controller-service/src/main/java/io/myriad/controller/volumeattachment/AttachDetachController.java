@@ -58,7 +58,7 @@ public final class AttachDetachController implements LoopController {
     private static final long ATTACH_NANOS = TimeUnit.MINUTES.toNanos(2);
     /** The timeout after which a volume is force-detached from a node that is not ready. */
     private static final long UNMOUNT_NANOS = TimeUnit.MINUTES.toNanos(6);
-    private static final long LOOK_AGAIN_MILLIS = 10_000;
+    private static final long RECHECK_MILLIS = 10_000;
 
     private final ControllerContext context;
     private final Informer<Pod> pods;
@@ -225,7 +225,7 @@ public final class AttachDetachController implements LoopController {
                     waitingSince.remove(attachment.name());
                     attached.add(need.volume().uniqueName());
                 }
-            } else if (isHeld(attachment, known)) {
+            } else if (mayBeMounted(attachment, known)) {
                 attached.add(uniqueName(attachment));
                 waits = true;
             } else {
@@ -235,13 +235,13 @@ public final class AttachDetachController implements LoopController {
         // Update the node's status before detaching. The response shows if the kubelet has mounted a volume meanwhile.
         NodeVolumes answer = known == null ? null : report(node, known, attached, needed.values());
         for (Attachment attachment : unneeded) {
-            if (isHeld(attachment, answer)) {
+            if (mayBeMounted(attachment, answer)) {
                 waits = true;
             } else {
                 attachments.detach(attachment);
             }
         }
-        return waits ? Requeue.after(LOOK_AGAIN_MILLIS) : Requeue.NONE;
+        return waits ? Requeue.after(RECHECK_MILLIS) : Requeue.NONE;
     }
 
     /** Returns the volumes that a node's pods need, by attachment name. */
@@ -328,7 +328,7 @@ public final class AttachDetachController implements LoopController {
      *
      * @param known the node's volume status, or null if the node was deleted
      */
-    private boolean isHeld(Attachment attachment, @Nullable NodeVolumes known) {
+    private boolean mayBeMounted(Attachment attachment, @Nullable NodeVolumes known) {
         NodeVolumes last = known == null ? deletedNodes.get(attachment.node()) : known;
         return (last == null || last.inUse().contains(uniqueName(attachment))) && !mayForce(attachment);
     }

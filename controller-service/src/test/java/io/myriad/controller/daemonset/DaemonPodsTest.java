@@ -58,7 +58,7 @@ class DaemonPodsTest {
         var node = Samples
                 .node(Samples.json("{'apiVersion':'v1','kind':'Node','metadata':{'name':'a','labels':" + labels
                         + "},'spec':{'taints':" + taints + "}}"));
-        assertThat(placement.wants(node)).isEqualTo(wants);
-        assertThat(placement.keeps(node)).isEqualTo(keeps);
+        assertThat(placement.shouldRun(node)).isEqualTo(wants);
+        assertThat(placement.shouldContinueRunning(node)).isEqualTo(keeps);
     }
 }

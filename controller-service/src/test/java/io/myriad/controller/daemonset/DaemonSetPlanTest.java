@@ -71,7 +71,7 @@ class DaemonSetPlanTest {
         }
         DaemonSetView set = DaemonSetView
                 .of(Samples.json("{'metadata':{},'spec':{'updateStrategy':{" + update + "}}}"));
-        DaemonSetPlan plan = DaemonSetPlan.of(new DaemonSetPlan.Situation(set, Placement.of(Samples.json("{}")), "new",
+        DaemonSetPlan plan = DaemonSetPlan.of(new DaemonSetPlan.Input(set, Placement.of(Samples.json("{}")), "new",
                 nodes, DaemonSetPlan.byNode(pods), NOW), node -> mayReplaceFailed);
         List<String> done = new ArrayList<>();
         plan.create().stream().sorted().forEach(node -> done.add("+" + node));
@@ -144,7 +144,7 @@ class DaemonSetPlanTest {
     void podsForNodesThatAreGoneAreDeleted() {
         Pod pod = Samples.pod(DaemonPods.on(new PodSample("p").tree(), "gone"));
         assertThat(pod.targetNode()).isEqualTo("gone");
-        DaemonSetPlan plan = DaemonSetPlan.of(new DaemonSetPlan.Situation(DaemonSetView.of(Samples.json("{}")),
+        DaemonSetPlan plan = DaemonSetPlan.of(new DaemonSetPlan.Input(DaemonSetView.of(Samples.json("{}")),
                 Placement.of(Samples.json("{}")), "new", List.of(), DaemonSetPlan.byNode(List.of(pod)), NOW),
                 node -> true);
         assertThat(plan.delete()).containsExactly(pod);

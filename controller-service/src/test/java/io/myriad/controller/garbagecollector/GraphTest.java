@@ -10,9 +10,9 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.control.client.Discovery.ApiResource;
-import io.myriad.controller.garbagecollector.Graph.Examine;
-import io.myriad.controller.garbagecollector.Graph.ExamineLater;
-import io.myriad.controller.garbagecollector.Graph.Release;
+import io.myriad.controller.garbagecollector.Graph.AttemptToDelete;
+import io.myriad.controller.garbagecollector.Graph.AttemptToDeleteLater;
+import io.myriad.controller.garbagecollector.Graph.AttemptToOrphan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,12 +26,12 @@ class GraphTest {
         return new OwnerReference("v1", "ConfigMap", uid, uid, false, blocking);
     }
 
-    static Item item(String uid, OwnerReference... owners) {
-        return new Item(CONFIG_MAPS, "default", uid, uid, "1", List.of(owners), false, false, false);
+    static GraphNode item(String uid, OwnerReference... owners) {
+        return new GraphNode(CONFIG_MAPS, "default", uid, uid, "1", List.of(owners), false, false, false);
     }
 
-    static Item with(Item item, boolean deleting, boolean foreground, boolean orphan) {
-        return new Item(item.resource(), item.namespace(), item.name(), item.uid(), item.resourceVersion() + "1",
+    static GraphNode with(GraphNode item, boolean deleting, boolean foreground, boolean orphan) {
+        return new GraphNode(item.resource(), item.namespace(), item.name(), item.uid(), item.resourceVersion() + "1",
                 item.owners(), deleting, foreground, orphan);
     }
 
@@ -39,10 +39,10 @@ class GraphTest {
 
     @Test
     void aDependentOfAnUnknownOwnerIsLookedAtALittleLater() {
-        assertThat(graph.put(item("p", ref("o", false)))).containsExactly(new ExamineLater("p"));
+        assertThat(graph.put(item("p", ref("o", false)))).containsExactly(new AttemptToDeleteLater("p"));
         assertThat(graph.put(item("p", ref("o", false)))).as("nothing new").isEmpty();
         assertThat(graph.put(item("o"))).isEmpty();
-        assertThat(graph.dependentsOf("o")).extracting(Item::uid).containsExactly("p");
+        assertThat(graph.dependentsOf("o")).extracting(GraphNode::uid).containsExactly("p");
     }
 
     @Test
@@ -50,7 +50,7 @@ class GraphTest {
         graph.put(item("o"));
         graph.put(item("p", ref("o", true)));
         graph.put(item("q", ref("o", false)));
-        assertThat(graph.remove("o")).containsExactlyInAnyOrder(new Examine("p"), new Examine("q"));
+        assertThat(graph.remove("o")).containsExactlyInAnyOrder(new AttemptToDelete("p"), new AttemptToDelete("q"));
         assertThat(graph.remove("o")).isEmpty();
     }
 
@@ -60,40 +60,40 @@ class GraphTest {
         graph.put(item("p", ref("o", true)));
         graph.put(item("q", ref("o", true)));
         graph.put(item("r", ref("o", true)));
-        assertThat(graph.put(with(item("o"), true, true, false))).contains(new Examine("p"), new Examine("q"),
-                new Examine("r"), new Examine("o"));
-        assertThat(graph.remove("p")).contains(new Examine("o"));
-        assertThat(graph.put(item("q"))).as("no owner any more").contains(new Examine("o"));
-        assertThat(graph.put(item("r", ref("o", false)))).as("not blocking any more").contains(new Examine("o"));
+        assertThat(graph.put(with(item("o"), true, true, false))).contains(new AttemptToDelete("p"), new AttemptToDelete("q"),
+                new AttemptToDelete("r"), new AttemptToDelete("o"));
+        assertThat(graph.remove("p")).contains(new AttemptToDelete("o"));
+        assertThat(graph.put(item("q"))).as("no owner any more").contains(new AttemptToDelete("o"));
+        assertThat(graph.put(item("r", ref("o", false)))).as("not blocking any more").contains(new AttemptToDelete("o"));
     }
 
     @Test
     void aNewDependentOfAWaitingOwnerIsLookedAt() {
         graph.put(with(item("o"), true, true, false));
-        assertThat(graph.put(item("p", ref("o", true)))).containsExactly(new Examine("p"));
+        assertThat(graph.put(item("p", ref("o", true)))).containsExactly(new AttemptToDelete("p"));
     }
 
     @Test
     void orphaningComesBeforeEverythingAndOnce() {
         graph.put(item("o"));
         graph.put(item("p", ref("o", true)));
-        Item orphaning = with(item("o"), true, true, true);
-        assertThat(graph.put(orphaning)).containsExactly(new Release("o"));
+        GraphNode orphaning = with(item("o"), true, true, true);
+        assertThat(graph.put(orphaning)).containsExactly(new AttemptToOrphan("o"));
         assertThat(graph.put(orphaning)).isEmpty();
     }
 
     @Test
     void ownersOfAnotherNamespaceOrKindAreNotMeant() {
-        graph.put(new Item(CONFIG_MAPS, "other", "o", "o", "1", List.of(), false, false, false));
+        graph.put(new GraphNode(CONFIG_MAPS, "other", "o", "o", "1", List.of(), false, false, false));
         assertThat(graph.put(item("p", ref("o", false)))).as("same uid, other namespace").containsExactly(
-                new Examine("p"));
-        graph.put(new Item(NODES, "", "n", "n", "1", List.of(), false, false, false));
+                new AttemptToDelete("p"));
+        graph.put(new GraphNode(NODES, "", "n", "n", "1", List.of(), false, false, false));
         assertThat(graph.put(item("q", new OwnerReference("v1", "Node", "n", "n", false, false))))
                 .as("cluster-scoped owners have dependents everywhere").isEmpty();
         assertThat(graph.put(item("s", new OwnerReference("v2", "Node", "n", "n", false, false))))
                 .as("the version does not matter").isEmpty();
         assertThat(graph.put(item("r", new OwnerReference("v1", "Pod", "n", "n", false, false)))).as("another kind")
-                .containsExactly(new Examine("r"));
+                .containsExactly(new AttemptToDelete("r"));
     }
 
     @Test
@@ -103,8 +103,8 @@ class GraphTest {
         graph.put(item("lost", ref("never", true)));
         graph.put(with(item("waiting"), true, true, false));
         graph.put(with(item("orphaning"), true, false, true));
-        assertThat(graph.everythingOpen()).containsExactlyInAnyOrder(new Examine("lost"), new Examine("waiting"),
-                new Release("orphaning"));
+        assertThat(graph.pendingWork()).containsExactlyInAnyOrder(new AttemptToDelete("lost"), new AttemptToDelete("waiting"),
+                new AttemptToOrphan("orphaning"));
     }
 
     @Test
@@ -122,7 +122,7 @@ class GraphTest {
     @Test
     void anAbsentOwnerIsAbsentOnlyAsItWasLookedFor() {
         AbsentOwners absent = new AbsentOwners(100);
-        Item inWrongNamespace = new Item(CONFIG_MAPS, "elsewhere", "p", "p", "1", List.of(), false, false, false);
+        GraphNode inWrongNamespace = new GraphNode(CONFIG_MAPS, "elsewhere", "p", "p", "1", List.of(), false, false, false);
         absent.add(ref("o", false), "elsewhere");
         assertThat(absent.contains(inWrongNamespace, ref("o", true))).isTrue();
         assertThat(absent.contains(item("q"), ref("o", false))).as("the owner may be in default").isFalse();

@@ -24,11 +24,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 class VerdictTest {
-    private static final Item ONE = item("x", ref("a", true));
-    private static final Item TWO = item("x", ref("a", true), ref("b", true));
-    private static final List<Item> NONE = List.of();
-    private static final List<Item> SOME = List.of(item("d", ref("x", true)));
-    private static final List<Item> CIRCLE = List.of(with(item("d", ref("x", true)), true, true, false));
+    private static final GraphNode ONE = item("x", ref("a", true));
+    private static final GraphNode TWO = item("x", ref("a", true), ref("b", true));
+    private static final List<GraphNode> NONE = List.of();
+    private static final List<GraphNode> SOME = List.of(item("d", ref("x", true)));
+    private static final List<GraphNode> CIRCLE = List.of(with(item("d", ref("x", true)), true, true, false));
 
     static Stream<Arguments> cases() {
         return Stream.of(
@@ -52,7 +52,7 @@ class VerdictTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void verdict(String what, Item item, List<OwnerState> owners, List<Item> dependents, Verdict expected) {
+    void verdict(String what, GraphNode item, List<OwnerState> owners, List<GraphNode> dependents, Verdict expected) {
         List<OwnerReference> references = item.owners();
         assertThat(references).hasSameSizeAs(owners);
         assertThat(Verdict.of(item, owners, dependents)).isEqualTo(expected);

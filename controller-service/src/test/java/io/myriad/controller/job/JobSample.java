@@ -26,7 +26,7 @@ final class JobSample {
     final JobSpec spec;
     final JobStatus status;
     final JobPods pods;
-    final Tally tally;
+    final JobProgress tally;
 
     JobSample(String spec, String status, String pods) {
         ObjectNode defaults = Samples.json("{'parallelism':1,'backoffLimit':6,'template':{'spec':{}}}");
@@ -38,7 +38,7 @@ final class JobSample {
             made.add(pod("p" + made.size(), word));
         }
         this.pods = new JobPods(this.spec, made, Set.of());
-        this.tally = Tally.of(this.spec, this.status, this.pods);
+        this.tally = JobProgress.of(this.spec, this.status, this.pods);
     }
 
     static Pod pod(String name, String word) {

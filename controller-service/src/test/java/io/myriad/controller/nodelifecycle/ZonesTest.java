@@ -35,7 +35,7 @@ class ZonesTest {
         Zones zones = Zones.of(nodes, OPTIONS);
         assertThat(zones.state(":a")).isEqualTo(state);
         assertThat(zones.evictionsPerSecond(":a")).isEqualTo(perSecond);
-        assertThat(zones.allLost()).isFalse();
+        assertThat(zones.allFullyDisrupted()).isFalse();
     }
 
     @Test
@@ -43,10 +43,10 @@ class ZonesTest {
         List<Node> nodes = new ArrayList<>(zone("a", 0, 2));
         nodes.addAll(zone("b", 0, 5));
         Zones zones = Zones.of(nodes, OPTIONS);
-        assertThat(zones.allLost()).isTrue();
+        assertThat(zones.allFullyDisrupted()).isTrue();
         assertThat(zones.evictionsPerSecond(":a")).isZero();
         nodes.addAll(zone("c", 1, 0));
-        assertThat(Zones.of(nodes, OPTIONS).allLost()).isFalse();
+        assertThat(Zones.of(nodes, OPTIONS).allFullyDisrupted()).isFalse();
     }
 
     @Test
@@ -61,6 +61,6 @@ class ZonesTest {
 
     @Test
     void aClusterWithoutNodesIsNotLost() {
-        assertThat(Zones.of(List.of(), OPTIONS).allLost()).isFalse();
+        assertThat(Zones.of(List.of(), OPTIONS).allFullyDisrupted()).isFalse();
     }
 }

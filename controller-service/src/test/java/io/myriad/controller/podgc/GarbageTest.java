@@ -24,10 +24,10 @@ class GarbageTest {
                 new PodSample("old").created(10).phase("Failed").build(), new PodSample("running").created(1).build(),
                 new PodSample("older").created(5).phase("Failed").build(), Samples.pod(evicted),
                 new PodSample("alsoOld").created(10).phase("Failed").build());
-        assertThat(Garbage.ended(pods, 2)).extracting(pod -> pod.meta().name()).containsExactly("evicted", "older",
+        assertThat(Garbage.terminatedAboveThreshold(pods, 2)).extracting(pod -> pod.meta().name()).containsExactly("evicted", "older",
                 "alsoOld");
-        assertThat(Garbage.ended(pods, 5)).isEmpty();
-        assertThat(Garbage.ended(pods, 0)).as("no limit").isEmpty();
+        assertThat(Garbage.terminatedAboveThreshold(pods, 5)).isEmpty();
+        assertThat(Garbage.terminatedAboveThreshold(pods, 0)).as("no limit").isEmpty();
     }
 
     @ParameterizedTest(name = "deleted {0}, node {1} ready {2}, out of service {3} -> {4}")
@@ -45,6 +45,6 @@ class GarbageTest {
                 .node(Samples.json("{'apiVersion':'v1','kind':'Node','metadata':{'name':'n'},'spec':{'taints':["
                         + (outOfService ? "{'key':'node.kubernetes.io/out-of-service','effect':'NoExecute'}" : "")
                         + "]},'status':{'conditions':[{'type':'Ready','status':'" + ready + "'}]}}"));
-        assertThat(Garbage.unconfirmed(pod.build(), Map.of("n", node)::get)).isEqualTo(expected);
+        assertThat(Garbage.isStuckTerminating(pod.build(), Map.of("n", node)::get)).isEqualTo(expected);
     }
 }

@@ -21,7 +21,7 @@ class ServiceRangeTest {
             "2001:db2::/64, 10.0.0.0/8, 2001:db2::a, false"})
     void goesWhenNoAddressNeedsIt(String own, String other, String address, boolean dispensable) {
         ServiceRange range = range("own", own);
-        assertThat(range.isDispensable(List.of(range, range("other", other)), List.of(Cidr.ofAddress(address))))
+        assertThat(range.canBeDeleted(List.of(range, range("other", other)), List.of(Cidr.ofAddress(address))))
                 .isEqualTo(dispensable);
     }
 }

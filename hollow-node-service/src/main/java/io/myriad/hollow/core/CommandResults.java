@@ -24,7 +24,7 @@ final class CommandResults {
     private record Run(Future<?> future, Set<PodWorker> waiting) {}
 
     private final NodeApi api;
-    private final Cache<String, CommandEnds> known = Caches.withMaximumSize(KNOWN_MAX);
+    private final Cache<String, CommandOutcomes> known = Caches.withMaximumSize(KNOWN_MAX);
     private final Map<String, Run> running = new HashMap<>();
 
     CommandResults(NodeApi api) {
@@ -33,8 +33,8 @@ final class CommandResults {
 
     /** Returns the cached result. On a miss, returns null and notifies the pod when the result is available. */
     @Nullable
-    CommandEnds request(PodWorker pod, PodCommands commands) {
-        CommandEnds ends = known.getIfPresent(commands.key());
+    CommandOutcomes request(PodWorker pod, PodCommands commands) {
+        CommandOutcomes ends = known.getIfPresent(commands.key());
         if (ends == null) {
             running.computeIfAbsent(commands.key(), key -> new Run(
                     api.runCommands(pod.kubelet().index, pod.pod().namespace(), commands), new LinkedHashSet<>()))
@@ -53,7 +53,7 @@ final class CommandResults {
     }
 
     void finished(NodeInput.CommandsRun result) {
-        CommandEnds ends = result.ends();
+        CommandOutcomes ends = result.ends();
         if (ends != null && ends.all().size() <= KNOWN_CONTAINERS_MAX) {
             known.put(result.key(), ends);
         }

@@ -89,7 +89,7 @@ public sealed interface NodeInput {
      * @param ends their outcomes, or null after an unexpected error
      * @param problem that error, or empty
      */
-    record CommandsRun(int node, String key, @Nullable CommandEnds ends, String problem) implements NodeInput {}
+    record CommandsRun(int node, String key, @Nullable CommandOutcomes ends, String problem) implements NodeInput {}
 
     /** The result of a pod status update or a pod deletion. */
     record PodWritten(int node, String uid, int code) implements NodeInput {}

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the evaluation of one pod's commands. Confined to the {@link NodeLoop} thread. */
 final class PodCommandState {
     private final PodWorker worker;
-    private @Nullable CommandEnds ends;
+    private @Nullable CommandOutcomes ends;
     /** The key of the commands whose result is pending, or empty. */
     private String awaited = "";
 
@@ -25,20 +25,20 @@ final class PodCommandState {
             return pod;
         }
         if (ends == null && !isPending() && !pod.terminating() && !pod.hasEnded()) {
-            CommandEnds known = worker.kubelet().context.commands().request(worker, commands);
+            CommandOutcomes known = worker.kubelet().context.commands().request(worker, commands);
             if (known == null) {
                 awaited = commands.key();
             } else {
                 learn(known);
             }
         }
-        return pod.with(ends == null ? CommandEnds.undecided(pod.spec()) : ends.complete(pod.spec()));
+        return pod.with(ends == null ? CommandOutcomes.undecided(pod.spec()) : ends.complete(pod.spec()));
     }
 
-    void learn(CommandEnds result) {
+    void learn(CommandOutcomes result) {
         awaited = "";
         ends = result;
-        for (CommandEnds.Outcome end : result.all()) {
+        for (CommandOutcomes.Outcome end : result.all()) {
             if (!end.problem().isEmpty()) {
                 worker.kubelet().events.startFailed(worker.pod(), end.container(), end.problem());
             }

@@ -102,8 +102,8 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
      *
      * @param checkpoint see {@link Budget}
      */
-    public CommandEnds run(Runnable checkpoint) {
-        List<CommandEnds.Outcome> ends = new ArrayList<>();
+    public CommandOutcomes run(Runnable checkpoint) {
+        List<CommandOutcomes.Outcome> ends = new ArrayList<>();
         long spent = 0;
         for (JsonNode container : JsonMapper.shared().readTree(containers)) {
             if (spent >= POD_WORK_MAX) {
@@ -115,15 +115,15 @@ public record PodCommands(String key, String containers, SortedMap<String, Strin
                 CommandRun run = CommandRun.of(texts(container.path("words")), new Variables(container, fields, budget),
                         Instant.EPOCH, budget);
                 if (run != null) {
-                    ends.add(new CommandEnds.Outcome(name, run.duration().toSeconds(), run.exitCode(), ""));
+                    ends.add(new CommandOutcomes.Outcome(name, run.duration().toSeconds(), run.exitCode(), ""));
                 }
             } catch (LimitException e) {
-                ends.add(new CommandEnds.Outcome(name, 0, START_ERROR, String.valueOf(e.getMessage())));
+                ends.add(new CommandOutcomes.Outcome(name, 0, START_ERROR, String.valueOf(e.getMessage())));
                 spent += CommandRun.WORK_MAX;
             }
             spent += budget.spent();
         }
-        return new CommandEnds(ends);
+        return new CommandOutcomes(ends);
     }
 
     private static List<String> texts(JsonNode list) {

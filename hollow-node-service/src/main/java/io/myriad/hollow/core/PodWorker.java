@@ -123,7 +123,7 @@ final class PodWorker {
 
     /** Applies the outcomes of the pod's commands. */
     void commandsRun(NodeInput.CommandsRun result) {
-        CommandEnds ends = result.ends();
+        CommandOutcomes ends = result.ends();
         guard(worker -> {
             if (ends == null) {
                 abandon(result.problem());

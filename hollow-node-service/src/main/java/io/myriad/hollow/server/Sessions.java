@@ -245,7 +245,7 @@ final class Sessions {
                     && ports.stream().allMatch(port -> port > 0 && port <= 0xffff)) {
                 return ports;
             }
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             // Reported below.
         }
         throw new RequestRejectedException(400, "query parameter \"port\" is required, with ports from 1 to 65535");

@@ -121,7 +121,7 @@ public final class ConfigurationFile {
     }
 
     private Scheduling readScheduling() {
-        Findings findings = new Findings();
+        ValidationErrors findings = new ValidationErrors();
         int parallelism = document.path("parallelism").asInt(16);
         findings.require(parallelism > 0, FieldError.invalid("parallelism", parallelism,
                 "should be an integer value greater than zero"));

@@ -23,12 +23,12 @@ import io.myriad.files.TextFile;
 final class ExtendersReader {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Findings findings;
+    private final ValidationErrors findings;
     private final Set<String> managed = new HashSet<>();
     /** The managed resources with {@code ignoredByScheduler}. */
     final Set<String> ignored = new HashSet<>();
 
-    ExtendersReader(Findings findings) {
+    ExtendersReader(ValidationErrors findings) {
         this.findings = findings;
     }
 

@@ -134,7 +134,7 @@ final class PluginSets {
     }
 
     /** Rejects invalid plugin sets, and those that only upstream supports. */
-    void validate(String path, JsonNode plugins, Findings findings) {
+    void validate(String path, JsonNode plugins, ValidationErrors findings) {
         for (String point : POINTS) {
             int index = 0;
             for (JsonNode plugin : plugins.path(point).path("enabled")) {
@@ -166,7 +166,7 @@ final class PluginSets {
      * Rejects a plugin that is enabled at Filter or Score without its PreFilter or PreScore, since both are one step
      * here. The reverse is harmless, except for plugins whose upstream PreFilter can reject pods.
      */
-    private void prepared(String path, String before, String point, Findings findings) {
+    private void prepared(String path, String before, String point, ValidationErrors findings) {
         for (String name : new TreeSet<>(PLUGINS.keySet())) {
             Entry entry = PLUGINS.get(name);
             if (entry != null && entry.points.contains(before) && entry.points.contains(point)

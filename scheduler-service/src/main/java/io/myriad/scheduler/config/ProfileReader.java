@@ -31,12 +31,12 @@ final class ProfileReader {
 
     private final JsonNode given;
     private final String path;
-    private final Findings findings;
+    private final ValidationErrors findings;
     private final Map<String, JsonNode> arguments = new HashMap<>();
     private final Map<String, String> paths = new HashMap<>();
 
     /** @param path the profile's field path, for error messages */
-    ProfileReader(JsonNode given, String path, Findings findings) {
+    ProfileReader(JsonNode given, String path, ValidationErrors findings) {
         this.given = given;
         this.path = path;
         this.findings = findings;
@@ -89,7 +89,7 @@ final class ProfileReader {
     }
 
     /** Reads {@code percentageOfNodesToScore}, which can be set globally and per profile. */
-    static int percent(JsonNode object, String prefix, int fallback, Findings findings) {
+    static int percent(JsonNode object, String prefix, int fallback, ValidationErrors findings) {
         JsonNode percent = object.path("percentageOfNodesToScore");
         findings.require(percent.asInt(0) >= 0 && percent.asInt(0) <= 100, FieldError
                 .invalid(prefix + "percentageOfNodesToScore", percent.asInt(0), "not in valid range [0-100]"));

@@ -199,7 +199,7 @@ public final class ClusterState {
     }
 
     /** Clears the nomination of the pod with this UID. */
-    public void withdraw(String uid) {
+    public void clearNomination(String uid) {
         String name = nominated.remove(uid);
         NodeState node = name == null ? null : state(name);
         if (node != null) {

@@ -10,4 +10,4 @@ import io.myriad.scheduler.model.Pod;
  * @param volumes the pod's volume requirements, which are specific to this pod
  * @param devices the requirements of its ResourceClaims, also specific to this pod
  */
-record CycleState(Pod pod, PodClass pods, VolumeNeeds volumes, DeviceRequirements devices) {}
+record CycleState(Pod pod, PodClass pods, VolumeRequirements volumes, DeviceRequirements devices) {}

@@ -14,8 +14,8 @@ public sealed interface Decision {
      * @param feasible the number of feasible nodes among them
      * @param devices the requirements of the pod's ResourceClaims, with the devices found on the node
      */
-    record Place(String node, int evaluated, int feasible, DeviceRequirements devices) implements Decision {
-        Place(String node, int evaluated, int feasible) {
+    record Scheduled(String node, int evaluated, int feasible, DeviceRequirements devices) implements Decision {
+        Scheduled(String node, int evaluated, int feasible) {
             this(node, evaluated, feasible, DeviceRequirements.NONE);
         }
     }
@@ -25,8 +25,8 @@ public sealed interface Decision {
      *
      * @param idle an allocated ResourceClaim whose deallocation may make other nodes feasible, or null
      */
-    record Refuse(Diagnosis diagnosis, @Nullable DeviceClaim idle) implements Decision {
-        Refuse(Diagnosis diagnosis) {
+    record Unschedulable(Diagnosis diagnosis, @Nullable DeviceClaim idle) implements Decision {
+        Unschedulable(Diagnosis diagnosis) {
             this(diagnosis, null);
         }
 

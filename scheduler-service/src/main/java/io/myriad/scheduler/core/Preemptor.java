@@ -51,17 +51,17 @@ public final class Preemptor {
     record Candidate(NodeState node, List<Pod> victims, int violations) {}
 
     private final ClusterState cluster;
-    private final Placer placer;
+    private final SchedulingAlgorithm placer;
     private final Profile.@Nullable Preemption preemption;
     private final Extenders extenders;
     private final RandomGenerator random;
 
     /** Creates an instance for the default profile. */
-    public Preemptor(ClusterState cluster, Placer placer, RandomGenerator random) {
+    public Preemptor(ClusterState cluster, SchedulingAlgorithm placer, RandomGenerator random) {
         this(cluster, placer, Profile.standard("default-scheduler"), Extenders.NONE, random);
     }
 
-    public Preemptor(ClusterState cluster, Placer placer, Profile profile, Extenders extenders,
+    public Preemptor(ClusterState cluster, SchedulingAlgorithm placer, Profile profile, Extenders extenders,
             RandomGenerator random) {
         this.cluster = cluster;
         this.placer = placer;

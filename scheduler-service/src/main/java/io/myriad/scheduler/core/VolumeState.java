@@ -64,12 +64,12 @@ public final class VolumeState {
     }
 
     /** Assumes that the volume is bound to a claim of this pod. */
-    public void give(String volume, Pod pod) {
+    public void assume(String volume, Pod pod) {
         assumed.put(volume, pod.uid());
     }
 
     /** Reverts the assumed volume bindings of the pod with this UID. */
-    public void takeBack(String pod) {
+    public void revertAssumed(String pod) {
         assumed.values().removeIf(pod::equals);
     }
 
@@ -128,25 +128,25 @@ public final class VolumeState {
     }
 
     /** Returns the node requirements of a pod's volumes for the plugins that the profile enables. */
-    VolumeNeeds needs(Pod pod, Profile profile) {
-        VolumeNeeds needs = needs(pod);
-        return needs == VolumeNeeds.NONE || profile.filters().containsAll(PLUGINS) ? needs : needs.without(profile);
+    VolumeRequirements needs(Pod pod, Profile profile) {
+        VolumeRequirements needs = needs(pod);
+        return needs == VolumeRequirements.NONE || profile.filters().containsAll(PLUGINS) ? needs : needs.without(profile);
     }
 
     /** Returns the node requirements of a pod's volumes. */
-    public VolumeNeeds needs(Pod pod) {
+    public VolumeRequirements needs(Pod pod) {
         List<ClaimUse> uses = pod.template().claims();
         if (uses.isEmpty()) {
-            return VolumeNeeds.NONE;
+            return VolumeRequirements.NONE;
         }
         for (ClaimUse use : uses) {
             String refusal = refusal(pod, use, claims.get(pod.namespace() + "/" + use.name()));
             if (!refusal.isEmpty()) {
-                return VolumeNeeds.refused(refusal);
+                return VolumeRequirements.refused(refusal);
             }
         }
         List<@Nullable PersistentVolume> bound = new ArrayList<>();
-        List<VolumeNeeds.Unbound> unbound = new ArrayList<>();
+        List<VolumeRequirements.Unbound> unbound = new ArrayList<>();
         List<String> exclusive = new ArrayList<>(0);
         for (ClaimUse use : uses) {
             String key = pod.namespace() + "/" + use.name();
@@ -163,21 +163,21 @@ public final class VolumeState {
             }
             StorageClass storageClass = classes.get(claim.className());
             if (storageClass == null || !storageClass.waitsForFirstConsumer() || !claim.volumeName().isEmpty()) {
-                return VolumeNeeds.refused("pod has unbound immediate PersistentVolumeClaims");
+                return VolumeRequirements.refused("pod has unbound immediate PersistentVolumeClaims");
             }
             unbound.add(unbound(claim, claim.pendingSpec(), storageClass));
         }
         unbound.sort(Comparator.comparing(one -> one.spec().size()));
-        return new VolumeNeeds("", bound, unbound, exclusive, attachable(pod));
+        return new VolumeRequirements("", bound, unbound, exclusive, attachable(pod));
     }
 
-    private VolumeNeeds.Unbound unbound(PersistentVolumeClaim claim, ClaimSpec spec, StorageClass storageClass) {
+    private VolumeRequirements.Unbound unbound(PersistentVolumeClaim claim, ClaimSpec spec, StorageClass storageClass) {
         CsiDriver driver = drivers.get(storageClass.provisioner());
         List<StorageCapacity> room = driver == null || !driver.tracksCapacity()
                 ? null
                 : capacities.values().stream().filter(capacity -> capacity.className().equals(claim.className()))
                         .toList();
-        return new VolumeNeeds.Unbound(spec, free(spec), storageClass.provisions(), storageClass.allowedTopologies(),
+        return new VolumeRequirements.Unbound(spec, free(spec), storageClass.provisions(), storageClass.allowedTopologies(),
                 room,
                 claim.selectedNode());
     }
@@ -232,7 +232,7 @@ public final class VolumeState {
 
     /** Returns a CSI driver that the pod requires but the node lacks, or null. */
     @Nullable
-    String missingDriver(VolumeNeeds needs, NodeState node) {
+    String missingDriver(VolumeRequirements needs, NodeState node) {
         for (VolumeHandle volume : needs.attached()) {
             if (needsNode(volume.driver())
                     && !driversByNode.getOrDefault(node.name, CsiNode.NONE).limits().containsKey(volume.driver())) {
@@ -242,7 +242,7 @@ public final class VolumeState {
         return null;
     }
 
-    private boolean exceedsLimits(VolumeNeeds needs, NodeState node) {
+    private boolean exceedsLimits(VolumeRequirements needs, NodeState node) {
         CsiNode limits = driversByNode.get(node.name);
         if (limits == null || needs.attached().stream().noneMatch(volume -> limits.limits(volume.driver()))) {
             return false;
@@ -275,8 +275,8 @@ public final class VolumeState {
 
     /** Returns the first volume filter's rejection of the node, or null if all pass. */
     @Nullable
-    Rejection reject(VolumeNeeds needs, NodeState node) {
-        if (needs == VolumeNeeds.NONE || node.node == null) {
+    Rejection reject(VolumeRequirements needs, NodeState node) {
+        if (needs == VolumeRequirements.NONE || node.node == null) {
             return null;
         }
         if (needs.exclusive().stream().anyMatch(users::containsKey)) {

@@ -35,7 +35,7 @@ final class FailureHandler {
         this.listener = listener;
     }
 
-    /** Sets a PodDisruptionBudget, or removes it. */
+    /** Adds or updates a PodDisruptionBudget, or removes it if null. */
     void setBudget(String namespace, String name, @Nullable DisruptionBudget budget) {
         if (budget == null) {
             budgets.remove(namespace + "/" + name);
@@ -44,7 +44,7 @@ final class FailureHandler {
         }
     }
 
-    void refuse(QueuedPod queued, Preemptor preemptor, Decision.Refuse refusal, long nowMillis,
+    void refuse(QueuedPod queued, Preemptor preemptor, Decision.Unschedulable refusal, long nowMillis,
             long startNanos) {
         Pod pod = queued.pod();
         Diagnosis diagnosis = refusal.diagnosis();
@@ -64,7 +64,7 @@ final class FailureHandler {
             nominated = outcome.node();
         }
         listener.attempted("unschedulable", queued, System.nanoTime() - startNanos);
-        queue.refused(queued, diagnosis.plugins(), nowMillis);
+        queue.unschedulablePods(queued, diagnosis.plugins(), nowMillis);
         explain(pod, "Unschedulable", refusal.message(preemption), nominated);
     }
 
@@ -80,20 +80,23 @@ final class FailureHandler {
         }
         for (Pod victim : outcome.victims()) {
             if (!victim.terminating()) {
-                writer.displace(victim, pod);
+                writer.preempt(victim, pod);
             }
         }
         for (Pod other : cluster.nominatedOn(node)) {
             if (other.priority() < pod.priority()) {
                 clearNomination(other.uid());
-                writer.explain(other, null, "");
+                writer.updateStatus(other, null, "");
                 queue.activate(other.uid(), "PreemptedNomination", nowMillis);
             }
         }
         nominate(pod, node);
     }
 
-    /** Tells the user, and keeps the place for the pod in its status: null leaves it as it is. */
+    /**
+     * Records a FailedScheduling event and updates the pod's status. A null {@code nominatedNode} leaves the nomination
+     * unchanged.
+     */
     void explain(Pod pod, String reason, String message, @Nullable String nominatedNode) {
         writer.event(pod, true, "FailedScheduling", "Scheduling", message);
         Pod.Pending pending = pod.pending();
@@ -102,11 +105,11 @@ final class FailureHandler {
         boolean placeKnown = nominatedNode == null
                 || (pending != null && nominatedNode.equals(pending.nominatedNode()));
         if (!told || !placeKnown) {
-            writer.explain(pod, told ? null : condition, placeKnown ? null : nominatedNode);
+            writer.updateStatus(pod, told ? null : condition, placeKnown ? null : nominatedNode);
         }
     }
 
-    /** The API's word on where room is being made counts, unless it has not heard of ours yet. */
+    /** Adopts the nominated node from the pod's status, but keeps a local nomination that has not been observed yet. */
     void followNomination(Pod now, String node) {
         Pod known = queue.get(now.uid());
         String before = known == null || known.pending() == null ? "" : known.pending().nominatedNode();
@@ -127,7 +130,7 @@ final class FailureHandler {
 
     void clearNomination(String uid) {
         if (nominations.remove(uid) != null) {
-            cluster.withdraw(uid);
+            cluster.clearNomination(uid);
         }
     }
 }

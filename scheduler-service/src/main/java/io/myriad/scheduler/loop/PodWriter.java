@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.scheduler.core.VolumeNeeds;
+import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
 import io.myriad.scheduler.model.Pod;
@@ -12,13 +12,13 @@ import io.myriad.scheduler.model.Pod;
 /** Writes scheduling decisions to the API server. No method blocks. */
 public interface PodWriter {
     /** Returns how many more bindings may be in flight. */
-    int room();
+    int availableBindings();
 
     /**
      * Binds volumes to the pod's claims, and triggers provisioning for its node. A failure is reported as
      * {@link Input.Bound}; success is observed through the claims.
      */
-    void supply(Pod pod, VolumeNeeds.Supply volumes);
+    void bindVolumes(Pod pod, VolumeRequirements.Bindings volumes);
 
     /**
      * Writes the allocations and the pod's reservation to its ResourceClaims. Responds with {@link Input.Reserved}, or
@@ -42,11 +42,11 @@ public interface PodWriter {
      * @param condition the condition, or null to leave it unchanged
      * @param nominatedNode the nominated node; empty to clear it, null to leave it unchanged
      */
-    void explain(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode);
+    void updateStatus(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode);
 
     /** Records an event about a pod. */
     void event(Pod pod, boolean warning, String reason, String action, String note);
 
     /** Preempts a victim for a higher-priority pod. */
-    void displace(Pod victim, Pod preemptor);
+    void preempt(Pod victim, Pod preemptor);
 }

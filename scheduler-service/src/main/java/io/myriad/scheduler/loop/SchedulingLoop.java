@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.scheduler.core.Algorithm;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Decision;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.ExtensionPoint;
-import io.myriad.scheduler.core.Placer;
-import io.myriad.scheduler.core.VolumeNeeds;
+import io.myriad.scheduler.core.SchedulingAlgorithm;
+import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.AllocationException;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.model.Node;
@@ -53,7 +53,7 @@ public final class SchedulingLoop {
     private record Binding(QueuedPod queued, long startNanos, long reservedNanos) {}
 
     private final ClusterState cluster;
-    private final Map<String, Algorithm> algorithms = new HashMap<>();
+    private final Map<String, ProfileScheduler> algorithms = new HashMap<>();
     private final SchedulingQueue queue;
     private final PodWriter writer;
     private final LoopListener listener;
@@ -69,7 +69,7 @@ public final class SchedulingLoop {
     private long flushMillis;
 
     /** @param algorithms one per profile; only pods with a matching scheduler name are scheduled */
-    public SchedulingLoop(ClusterState cluster, List<Algorithm> algorithms, SchedulingQueue queue, PodWriter writer,
+    public SchedulingLoop(ClusterState cluster, List<ProfileScheduler> algorithms, SchedulingQueue queue, PodWriter writer,
             LoopListener listener) {
         this.cluster = cluster;
         algorithms.forEach(algorithm -> this.algorithms.put(algorithm.profile().schedulerName(), algorithm));
@@ -127,11 +127,11 @@ public final class SchedulingLoop {
         int tried = 0;
         boolean more = leading && synced;
         while (more && tried < PODS_PER_STEP) {
-            more = writer.room() > 0 && tryNext(nowMillis);
+            more = writer.availableBindings() > 0 && tryNext(nowMillis);
             tried++;
         }
         listener.stepped(queue, placed.size(), binding.size(), cluster.nodes(),
-                algorithms.values().stream().mapToInt(algorithm -> algorithm.placer().classes()).sum());
+                algorithms.values().stream().mapToInt(algorithm -> algorithm.algorithm().classes()).sum());
         if (more || batch.size() == INPUTS_PER_STEP) {
             return 0;
         }
@@ -168,31 +168,31 @@ public final class SchedulingLoop {
                 cluster.volumes().setVolume(seen.name(), seen.now());
                 if (seen.now() != null && seen.now().isFree()
                         && (seen.before() == null || !seen.before().isFree())) {
-                    queue.happened(new ClusterEvent.VolumeFreed(seen.now().className()), nowMillis);
+                    queue.onClusterEvent(new ClusterEvent.VolumeFreed(seen.now().className()), nowMillis);
                 }
             }
             case Input.StorageClassSeen seen -> {
                 cluster.volumes().setClass(seen.name(), seen.now());
-                queue.happened(new ClusterEvent.StorageClassChanged(seen.before() == null), nowMillis);
+                queue.onClusterEvent(new ClusterEvent.StorageClassChanged(seen.before() == null), nowMillis);
             }
             case Input.DriverSeen seen -> {
                 cluster.volumes().setDriver(seen.name(), seen.now());
-                queue.happened(new ClusterEvent.StorageReported("CSIDriverUpdate"), nowMillis);
+                queue.onClusterEvent(new ClusterEvent.StorageReported("CSIDriverUpdate"), nowMillis);
             }
             case Input.NodeDriversSeen seen -> {
                 cluster.volumes().setDriversOf(seen.node(), seen.now());
-                queue.happened(new ClusterEvent.StorageReported(
+                queue.onClusterEvent(new ClusterEvent.StorageReported(
                         seen.before() == null ? "CSINodeAdd" : "CSINodeUpdate"), nowMillis);
             }
             case Input.CapacitySeen seen -> {
                 cluster.volumes().setCapacity(seen.namespace(), seen.name(), seen.now());
-                queue.happened(new ClusterEvent.StorageReported(
+                queue.onClusterEvent(new ClusterEvent.StorageReported(
                         seen.before() == null ? "CSIStorageCapacityAdd" : "CSIStorageCapacityUpdate"), nowMillis);
             }
             case Input.AttachmentSeen seen -> {
                 cluster.volumes().setAttachment(seen.name(), seen.now());
                 if (seen.now() == null) {
-                    queue.happened(new ClusterEvent.StorageReported("VolumeAttachmentDelete"), nowMillis);
+                    queue.onClusterEvent(new ClusterEvent.StorageReported("VolumeAttachmentDelete"), nowMillis);
                 }
             }
             case Input.DeviceClaimSeen seen -> deviceClaimSeen(seen, nowMillis);
@@ -206,7 +206,7 @@ public final class SchedulingLoop {
             }
             case Input.TaintRuleSeen seen -> {
                 cluster.devices().setTaintRule(seen.name(), seen.now());
-                queue.happened(new ClusterEvent.DevicesReported("ResourceSliceUpdate"), nowMillis);
+                queue.onClusterEvent(new ClusterEvent.DevicesReported("ResourceSliceUpdate"), nowMillis);
             }
             case Input.Reserved reserved -> {
                 reserved.claims().forEach(claim -> cluster.devices().setClaim(claim.namespace(), claim.name(), claim));
@@ -246,16 +246,16 @@ public final class SchedulingLoop {
         Pod known = placed.put(now.uid(), now);
         if (known == null) {
             cluster.addPod(now);
-            queue.happened(new ClusterEvent.PodPlaced(now), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.PodPlaced(now), nowMillis);
         } else if (known.node().equals(now.node())) {
             cluster.updatePod(now);
             if (known.template() != now.template() || known.terminating() != now.terminating()) {
-                queue.happened(new ClusterEvent.PodChanged(known, now), nowMillis);
+                queue.onClusterEvent(new ClusterEvent.PodChanged(known, now), nowMillis);
             }
         } else {
             cluster.removePod(known);
             cluster.addPod(now);
-            queue.happened(new ClusterEvent.PodRemoved(known), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.PodRemoved(known), nowMillis);
         }
         if (!binding.containsKey(now.uid())) {
             failures.clearNomination(now.uid());
@@ -269,22 +269,22 @@ public final class SchedulingLoop {
             cluster.removePod(known);
         }
         if (known != null && binding.containsKey(uid) && (awaited.end(uid) || devices.isPreparing(uid))) {
-            cluster.volumes().takeBack(uid);
+            cluster.volumes().revertAssumed(uid);
             devices.release(known);
             binding.remove(uid); // no binding result will arrive
         }
         failures.clearNomination(uid);
         queue.gone(uid);
         if (known != null) {
-            queue.happened(new ClusterEvent.PodRemoved(known), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.PodRemoved(known), nowMillis);
         }
     }
 
     private void claimSeen(Input.ClaimSeen seen, long nowMillis) {
         cluster.volumes().setClaim(seen.namespace(), seen.name(), seen.now());
-        queue.happened(new ClusterEvent.ClaimChanged(seen.namespace(), seen.name(), seen.before() == null), nowMillis);
+        queue.onClusterEvent(new ClusterEvent.ClaimChanged(seen.namespace(), seen.name(), seen.before() == null), nowMillis);
         for (Pod pod : awaited.of(seen.namespace(), seen.name())) {
-            VolumeNeeds volumes = cluster.volumes().needs(pod);
+            VolumeRequirements volumes = cluster.volumes().needs(pod);
             boolean takenBack = seen.now() != null && seen.before() != null && !seen.now().isBindingComplete()
                     && !seen.before().selectedNode().isEmpty() && seen.now().selectedNode().isEmpty();
             if (!volumes.refusal().isEmpty() || takenBack) {
@@ -313,7 +313,7 @@ public final class SchedulingLoop {
         boolean freed = before != null && (before.allocation() != null || before.extended())
                 && (seen.now() == null || before.allocation() != null && seen.now().allocation() == null);
         if (freed || seen.now() != null && !seen.now().hasStatusOf(seen.before())) {
-            queue.happened(new ClusterEvent.DeviceClaimChanged(seen.namespace(), seen.name(), seen.before() == null,
+            queue.onClusterEvent(new ClusterEvent.DeviceClaimChanged(seen.namespace(), seen.name(), seen.before() == null,
                     freed), nowMillis);
         }
         devices.preparingWith(seen.namespace(), seen.name()).forEach(pod -> whenReady(pod, nowMillis));
@@ -321,7 +321,7 @@ public final class SchedulingLoop {
 
     private void devicesReported(String kind, @Nullable Object before, @Nullable Object now, long nowMillis) {
         if (now != null) {
-            queue.happened(new ClusterEvent.DevicesReported(kind + (before == null ? "Add" : "Update")), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.DevicesReported(kind + (before == null ? "Add" : "Update")), nowMillis);
         }
     }
 
@@ -359,10 +359,10 @@ public final class SchedulingLoop {
     private void nodeSeen(Input.NodeSeen seen, long nowMillis) {
         if (seen.now() != null) {
             cluster.setNode(seen.now());
-            queue.happened(new ClusterEvent.NodeChanged(seen.before(), seen.now()), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.NodeChanged(seen.before(), seen.now()), nowMillis);
         } else if (seen.before() != null) {
             cluster.removeNode(seen.before().name());
-            queue.happened(new ClusterEvent.NodeRemoved(seen.before()), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.NodeRemoved(seen.before()), nowMillis);
         }
     }
 
@@ -378,14 +378,14 @@ public final class SchedulingLoop {
             writer.event(pod, true, "FailedScheduling", "Scheduling", "skip schedule deleting pod: " + pod.key());
             return true;
         }
-        Algorithm algorithm = algorithmOf(pod);
+        ProfileScheduler algorithm = algorithmOf(pod);
         long startNanos = System.nanoTime();
         try {
-            Decision decision = algorithm.placer().decide(pod, nowMillis);
-            decided(algorithm, decision instanceof Decision.Place, System.nanoTime() - startNanos);
+            Decision decision = algorithm.algorithm().decide(pod, nowMillis);
+            decided(algorithm, decision instanceof Decision.Scheduled, System.nanoTime() - startNanos);
             switch (decision) {
-                case Decision.Place place -> assume(queued, place, startNanos, nowMillis);
-                case Decision.Refuse refuse ->
+                case Decision.Scheduled place -> assume(queued, place, startNanos, nowMillis);
+                case Decision.Unschedulable refuse ->
                     failures.refuse(queued, algorithm.preemptor(), refuse, nowMillis, startNanos);
             }
         } catch (ExtenderException | AllocationException e) {
@@ -407,8 +407,8 @@ public final class SchedulingLoop {
         return true;
     }
 
-    private void decided(Algorithm algorithm, boolean placed, long nanos) {
-        Placer placer = algorithm.placer();
+    private void decided(ProfileScheduler algorithm, boolean placed, long nanos) {
+        SchedulingAlgorithm placer = algorithm.algorithm();
         String profile = algorithm.profile().schedulerName();
         listener.decided(nanos);
         listener.passed(ExtensionPoint.PRE_FILTER, profile, true, placer.preparationNanos());
@@ -419,24 +419,24 @@ public final class SchedulingLoop {
         }
     }
 
-    private Algorithm algorithmOf(Pod pod) {
-        Algorithm algorithm = pod.pending() == null ? null : algorithms.get(pod.pending().schedulerName());
+    private ProfileScheduler algorithmOf(Pod pod) {
+        ProfileScheduler algorithm = pod.pending() == null ? null : algorithms.get(pod.pending().schedulerName());
         if (algorithm == null) {
             throw new IllegalStateException("no profile schedules pod " + pod.key());
         }
         return algorithm;
     }
 
-    private void assume(QueuedPod queued, Decision.Place place, long startNanos, long nowMillis) {
+    private void assume(QueuedPod queued, Decision.Scheduled place, long startNanos, long nowMillis) {
         long reservedNanos = System.nanoTime();
         Pod assumed = queued.pod().on(place.node());
         cluster.addPod(assumed);
         placed.put(assumed.uid(), assumed);
         binding.put(assumed.uid(), new Binding(queued, startNanos, reservedNanos));
         failures.clearNomination(assumed.uid());
-        VolumeNeeds volumes = cluster.volumes().needs(assumed);
+        VolumeRequirements volumes = cluster.volumes().needs(assumed);
         Node target = cluster.node(place.node());
-        VolumeNeeds.Supply supply = volumes.unbound().isEmpty() || target == null ? null : volumes.supply(target);
+        VolumeRequirements.Bindings supply = volumes.unbound().isEmpty() || target == null ? null : volumes.supply(target);
         if (target != null) {
             devices.reserve(assumed, place.devices(), target);
         }
@@ -446,15 +446,15 @@ public final class SchedulingLoop {
         } else {
             awaited.begin(assumed, volumes.missing(),
                     nowMillis, algorithmOf(assumed).profile().volumes().waitMillis());
-            supply.given().values().forEach(volume -> cluster.volumes().give(volume.name(), assumed));
-            writer.supply(assumed, supply);
+            supply.staticBindings().values().forEach(volume -> cluster.volumes().assume(volume.name(), assumed));
+            writer.bindVolumes(assumed, supply);
         }
     }
 
     private void bound(Input.Bound bound, long nowMillis) {
         Pod pod = bound.pod();
         if (awaited.end(pod.uid())) {
-            cluster.volumes().takeBack(pod.uid());
+            cluster.volumes().revertAssumed(pod.uid());
         }
         Binding done = binding.remove(pod.uid());
         if (done == null) {
@@ -470,16 +470,16 @@ public final class SchedulingLoop {
             queue.gone(pod.uid());
             writer.event(pod, false, "Scheduled", "Binding",
                     "Successfully assigned " + pod.key() + " to " + pod.node());
-            queue.happened(new ClusterEvent.PodPlaced(pod), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.PodPlaced(pod), nowMillis);
             return;
         }
         if (devices.release(pod)) {
-            queue.happened(new ClusterEvent.DeviceClaimChanged(pod.namespace(), "", false, true), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.DeviceClaimChanged(pod.namespace(), "", false, true), nowMillis);
         }
         if (placed.get(pod.uid()) == pod) {
             placed.remove(pod.uid());
             cluster.removePod(pod);
-            queue.happened(new ClusterEvent.PodRemoved(pod), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.PodRemoved(pod), nowMillis);
         }
         if (placed.containsKey(pod.uid())) {
             queue.gone(pod.uid()); // another client has bound it

@@ -23,7 +23,7 @@ public final class QueuedPod {
     /** When the pod was last added to the queue. */
     long sinceMillis;
     /** When the pod's backoff expires. */
-    long restedMillis;
+    long backoffExpiryMillis;
     /** The number of consecutive failures, each of which doubles the backoff. */
     int failures;
     /**

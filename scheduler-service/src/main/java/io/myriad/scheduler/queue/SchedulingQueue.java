@@ -50,30 +50,30 @@ public final class SchedulingQueue {
     private static final Comparator<QueuedPod> BY_PRIORITY = Comparator
             .<QueuedPod>comparingInt(queued -> -queued.pod().priority()).thenComparingLong(queued -> queued.sinceMillis)
             .thenComparing(queued -> queued.pod().uid());
-    private static final Comparator<QueuedPod> BY_REST = Comparator.comparingLong(queued -> queued.restedMillis);
+    private static final Comparator<QueuedPod> BY_REST = Comparator.comparingLong(queued -> queued.backoffExpiryMillis);
 
     /**
      * A profile and a plugin that rejected pods.
      *
      * @param profile the pods' scheduler name
      */
-    public record Refusal(String profile, Plugin plugin) {}
+    public record RejectingPlugin(String profile, Plugin plugin) {}
 
     private final Backoff podBackoff;
     private final Listener listener;
     private final Map<String, QueuedPod> known = new HashMap<>();
     private final PodHeap active = new PodHeap(BY_PRIORITY);
     private final PodHeap backoff = new PodHeap(BY_REST);
-    private final Map<PodTemplate, Map<String, QueuedPod>> refused = new IdentityHashMap<>();
+    private final Map<PodTemplate, Map<String, QueuedPod>> unschedulablePods = new IdentityHashMap<>();
     private int refusedCount;
     private int gatedCount;
 
     /**
-     * @param firstRestMillis a pod's backoff after its first failure
-     * @param longestRestMillis a pod's maximum backoff
+     * @param initialBackoffMillis a pod's backoff after its first failure
+     * @param maxBackoffMillis a pod's maximum backoff
      */
-    public SchedulingQueue(long firstRestMillis, long longestRestMillis, Listener listener) {
-        this.podBackoff = new Backoff(firstRestMillis, longestRestMillis);
+    public SchedulingQueue(long initialBackoffMillis, long maxBackoffMillis, Listener listener) {
+        this.podBackoff = new Backoff(initialBackoffMillis, maxBackoffMillis);
         this.listener = listener;
     }
 
@@ -118,13 +118,13 @@ public final class SchedulingQueue {
 
     /**
      * Pops the next pod to schedule, or returns null. The caller reports the result with {@link #gone},
-     * {@link #refused} or {@link #failed}.
+     * {@link #unschedulablePods} or {@link #failed}.
      */
     public @Nullable QueuedPod next(long nowMillis) {
         QueuedPod queued = active.first();
         if (queued == null) {
             queued = backoff.first();
-            if (queued == null || queued.failedByError && queued.restedMillis > nowMillis) {
+            if (queued == null || queued.failedByError && queued.backoffExpiryMillis > nowMillis) {
                 return null;
             }
         }
@@ -134,7 +134,7 @@ public final class SchedulingQueue {
     }
 
     /** Marks a pod as unschedulable. It waits for an event that may change that. */
-    public void refused(QueuedPod queued, Set<Plugin> plugins, long nowMillis) {
+    public void unschedulablePods(QueuedPod queued, Set<Plugin> plugins, long nowMillis) {
         if (known.get(queued.pod().uid()) == queued) {
             fail(queued, false, nowMillis);
             queued.rejectedBy.addAll(plugins);
@@ -154,7 +154,7 @@ public final class SchedulingQueue {
         queued.failures++;
         queued.failedByError = byError;
         queued.sinceMillis = nowMillis;
-        queued.restedMillis = nowMillis
+        queued.backoffExpiryMillis = nowMillis
                 + podBackoff.delayMillis(queued.failures - 1);
         queued.rejectedBy.clear();
     }
@@ -173,12 +173,12 @@ public final class SchedulingQueue {
     // ---- cluster events
 
     /** Requeues the unschedulable pods that the event may make schedulable. */
-    public void happened(ClusterEvent event, long nowMillis) {
+    public void onClusterEvent(ClusterEvent event, long nowMillis) {
         if (refusedCount == 0) {
             return;
         }
         List<QueuedPod> helped = new ArrayList<>();
-        refused.forEach((template, pods) -> {
+        unschedulablePods.forEach((template, pods) -> {
             Map<Plugin, Boolean> helps = new EnumMap<>(Plugin.class);
             for (QueuedPod queued : pods.values()) {
                 if (queued.rejectedBy.isEmpty()) {
@@ -201,7 +201,7 @@ public final class SchedulingQueue {
     /** Moves pods whose backoff has expired to the active queue. */
     public void tick(long nowMillis) {
         for (QueuedPod queued = backoff.first(); queued != null
-                && queued.restedMillis <= nowMillis; queued = backoff.first()) {
+                && queued.backoffExpiryMillis <= nowMillis; queued = backoff.first()) {
             take(queued);
             put(queued, QueuedPod.Place.ACTIVE, "BackoffComplete");
         }
@@ -210,7 +210,7 @@ public final class SchedulingQueue {
     /** Requeues pods that have been unschedulable for too long. Called about every 30 seconds. */
     public void flush(long nowMillis) {
         List<QueuedPod> old = new ArrayList<>();
-        refused.values().forEach(pods -> pods.values().forEach(queued -> {
+        unschedulablePods.values().forEach(pods -> pods.values().forEach(queued -> {
             if (nowMillis - queued.sinceMillis > FLUSH_MILLIS) {
                 old.add(queued);
             }
@@ -224,13 +224,13 @@ public final class SchedulingQueue {
     /** Returns when the next backoff expires, or {@code Long.MAX_VALUE} if there is none. */
     public long dueMillis() {
         QueuedPod queued = backoff.first();
-        return queued == null ? Long.MAX_VALUE : queued.restedMillis;
+        return queued == null ? Long.MAX_VALUE : queued.backoffExpiryMillis;
     }
 
     // ---- sub-queues
 
     private void release(QueuedPod queued, String event, long nowMillis) {
-        if (queued.failures > 0 && queued.restedMillis > nowMillis) {
+        if (queued.failures > 0 && queued.backoffExpiryMillis > nowMillis) {
             put(queued, QueuedPod.Place.BACKOFF, event);
         } else {
             queued.sinceMillis = nowMillis;
@@ -255,7 +255,7 @@ public final class SchedulingQueue {
             case ACTIVE -> active.add(queued);
             case BACKOFF -> backoff.add(queued);
             case UNSCHEDULABLE -> {
-                refused.computeIfAbsent(queued.pod().template(), template -> new LinkedHashMap<>())
+                unschedulablePods.computeIfAbsent(queued.pod().template(), template -> new LinkedHashMap<>())
                         .put(queued.pod().uid(), queued);
                 refusedCount++;
             }
@@ -270,10 +270,10 @@ public final class SchedulingQueue {
             case ACTIVE -> active.remove(queued);
             case BACKOFF -> backoff.remove(queued);
             case UNSCHEDULABLE -> {
-                Map<String, QueuedPod> pods = refused.getOrDefault(queued.pod().template(), new HashMap<>());
+                Map<String, QueuedPod> pods = unschedulablePods.getOrDefault(queued.pod().template(), new HashMap<>());
                 pods.remove(queued.pod().uid());
                 if (pods.isEmpty()) {
-                    refused.remove(queued.pod().template());
+                    unschedulablePods.remove(queued.pod().template());
                 }
                 refusedCount--;
             }
@@ -303,10 +303,10 @@ public final class SchedulingQueue {
     }
 
     /** Returns the number of unschedulable pods by profile and rejecting plugin. */
-    public Map<Refusal, Integer> refusals() {
-        Map<Refusal, Integer> refusals = new HashMap<>();
-        refused.values().forEach(pods -> pods.values().forEach(queued -> queued.rejectedBy.forEach(
-                plugin -> refusals.merge(new Refusal(queued.profile(), plugin), 1, Integer::sum))));
+    public Map<RejectingPlugin, Integer> refusals() {
+        Map<RejectingPlugin, Integer> refusals = new HashMap<>();
+        unschedulablePods.values().forEach(pods -> pods.values().forEach(queued -> queued.rejectedBy.forEach(
+                plugin -> refusals.merge(new RejectingPlugin(queued.profile(), plugin), 1, Integer::sum))));
         return refusals;
     }
 

@@ -31,7 +31,7 @@ final class DecisionRate {
 
     private static void run(String kind, int nodes, int pods) {
         ClusterState cluster = new ClusterState();
-        Placer placer = new Placer(cluster, new Random(1));
+        SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
         for (int i = 0; i < nodes; i++) {
             cluster.setNode(Nodes.node("node-" + i).zone("zone-" + i % 3).cpu(32_000).memory(65_536).build());
         }
@@ -45,7 +45,7 @@ final class DecisionRate {
         int placed = 0;
         for (int i = 0; i < pods; i++) {
             Pod pod = Pods.waiting(templates[i * DEPLOYMENTS / pods], "pod-" + i, 0);
-            if (placer.decide(pod, (System.nanoTime() - start) / 1_000_000) instanceof Decision.Place place) {
+            if (placer.decide(pod, (System.nanoTime() - start) / 1_000_000) instanceof Decision.Scheduled place) {
                 cluster.addPod(pod.on(place.node()));
                 placed++;
             }

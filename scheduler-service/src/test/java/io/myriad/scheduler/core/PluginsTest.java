@@ -36,18 +36,18 @@ class PluginsTest {
     /** What no node says about a pod: {@code null} when one takes it. */
     private static String refusal(List<Node> nodes, List<Pod> placed, Pod waiting) {
         Decision decision = decide(nodes, placed, waiting);
-        return decision instanceof Decision.Refuse refuse ? refuse.diagnosis().message("") : null;
+        return decision instanceof Decision.Unschedulable refuse ? refuse.diagnosis().message("") : null;
     }
 
     private static Decision decide(List<Node> nodes, List<Pod> placed, Pod waiting) {
         ClusterState cluster = new ClusterState();
         nodes.forEach(cluster::setNode);
         placed.forEach(cluster::addPod);
-        return new Placer(cluster, new Random(1)).decide(waiting, 0);
+        return new SchedulingAlgorithm(cluster, new Random(1)).decide(waiting, 0);
     }
 
     private static String chosen(List<Node> nodes, List<Pod> placed, Pod waiting) {
-        return decide(nodes, placed, waiting) instanceof Decision.Place place ? place.node() : null;
+        return decide(nodes, placed, waiting) instanceof Decision.Scheduled place ? place.node() : null;
     }
 
     // ---- filters
@@ -194,12 +194,12 @@ class PluginsTest {
         cluster.setNode(node("a").build());
         cluster.setNamespace("blue", Map.of("colour", "blue"));
         cluster.addPod(pods().in("blue").label("app", "web").on("a", "placed"));
-        Placer placer = new Placer(cluster, new Random(1));
+        SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
         Pod waiting = pods().farFrom(new AffinityTerm(Set.of(), LabelSelector.parse("colour=blue"), WEB, HOST))
                 .waiting("p");
-        assertThat(placer.decide(waiting, 0)).isInstanceOf(Decision.Refuse.class);
+        assertThat(placer.decide(waiting, 0)).isInstanceOf(Decision.Unschedulable.class);
         cluster.setNamespace("blue", Map.of("colour", "green"));
-        assertThat(placer.decide(waiting, 0)).isInstanceOf(Decision.Place.class);
+        assertThat(placer.decide(waiting, 0)).isInstanceOf(Decision.Scheduled.class);
     }
 
     // ---- scores
@@ -245,8 +245,8 @@ class PluginsTest {
             cluster.setWorkload("default", new Workload(Workload.Kind.REPLICA_SET, "web"), WEB);
             (swapped ? List.of(b, a) : List.of(a, b)).forEach(node -> cluster.setNode(node.build()));
             placed.forEach(cluster::addPod);
-            assertThat(new Placer(cluster, new Random(1)).decide(pod.waiting("p"), 0))
-                    .isEqualTo(new Decision.Place(expected, 2, 2));
+            assertThat(new SchedulingAlgorithm(cluster, new Random(1)).decide(pod.waiting("p"), 0))
+                    .isEqualTo(new Decision.Scheduled(expected, 2, 2));
         }
     }
 
@@ -256,10 +256,10 @@ class PluginsTest {
         for (int i = 0; i < 4; i++) {
             cluster.setNode(node("n" + i).build());
         }
-        Placer placer = new Placer(cluster, new Random(1));
+        SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
         Set<String> chosen = new java.util.HashSet<>();
         for (int i = 0; i < 100; i++) {
-            chosen.add(((Decision.Place) placer.decide(pods().waiting("p"), 0)).node());
+            chosen.add(((Decision.Scheduled) placer.decide(pods().waiting("p"), 0)).node());
         }
         assertThat(chosen).hasSize(4);
     }

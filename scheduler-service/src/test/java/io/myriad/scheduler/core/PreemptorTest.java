@@ -22,11 +22,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class PreemptorTest {
     private final ClusterState cluster = new ClusterState();
-    private final Placer placer = new Placer(cluster, new Random(1));
+    private final SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
     private final Preemptor preemptor = new Preemptor(cluster, placer, new Random(1));
 
     private Preemptor.Outcome preempt(Pod pod, DisruptionBudget... budgets) {
-        Decision.Refuse refuse = (Decision.Refuse) placer.decide(pod, 0);
+        Decision.Unschedulable refuse = (Decision.Unschedulable) placer.decide(pod, 0);
         return preemptor.find(pod, refuse.diagnosis(), List.of(budgets));
     }
 
@@ -141,13 +141,13 @@ class PreemptorTest {
         }
         for (int i = 0; i < 60; i++) {
             Pod pod = Pods.waiting(templates.get(random.nextInt(templates.size())), "p" + i, random.nextInt(5));
-            if (placer.decide(pod, i) instanceof Decision.Place place) {
+            if (placer.decide(pod, i) instanceof Decision.Scheduled place) {
                 cluster.addPod(pod.on(place.node()));
             }
         }
         for (int i = 0; i < 40; i++) {
             Pod pod = Pods.waiting(templates.get(random.nextInt(templates.size())), "q" + i, random.nextInt(8));
-            if (placer.decide(pod, 100) instanceof Decision.Refuse refuse) {
+            if (placer.decide(pod, 100) instanceof Decision.Unschedulable refuse) {
                 String before = picture();
                 Preemptor.Outcome outcome = preemptor.find(pod, refuse.diagnosis(), List.of());
                 assertThat(picture()).as("seed %d", seed).isEqualTo(before);

@@ -30,12 +30,12 @@ class ProfileTest {
         Path file = Files.writeString(directory.resolve("profile.yaml"),
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- "
                         + profile);
-        Algorithm algorithm = Algorithm.of(ConfigurationFile.read("--config", file).scheduling().profiles().getFirst(),
+        ProfileScheduler algorithm = ProfileScheduler.of(ConfigurationFile.read("--config", file).scheduling().profiles().getFirst(),
                 cluster,
                 Extenders.NONE, new Random(1));
-        return switch (algorithm.placer().decide(pod, 0)) {
-            case Decision.Place place -> place.node();
-            case Decision.Refuse refuse -> refuse.diagnosis()
+        return switch (algorithm.algorithm().decide(pod, 0)) {
+            case Decision.Scheduled place -> place.node();
+            case Decision.Unschedulable refuse -> refuse.diagnosis()
                     .message(algorithm.preemptor().find(pod, refuse.diagnosis(), List.of()).message());
         };
     }

@@ -191,7 +191,7 @@ class RealSchedulerTest {
     private static String difference(Myriad myriad, RealScheduler.Verdict real, JsonNode json) {
         Pod pod = myriad.pods.read(ObjectBytes.of(JsonWriter.write(json)));
         Decision decision = myriad.placer.decide(pod, 0);
-        if (decision instanceof Decision.Refuse refuse) {
+        if (decision instanceof Decision.Unschedulable refuse) {
             if (!real.feasible.isEmpty()) {
                 return pod.name() + ": feasible are " + real.feasible + ", not " + refuse.diagnosis().message("");
             }
@@ -209,7 +209,7 @@ class RealSchedulerTest {
         return scores.equals(ranking) ? "" : pod.name() + ": scores are " + real.scores + ", not " + ranking;
     }
 
-    private static String refusal(Myriad myriad, RealScheduler.Verdict real, Pod pod, Decision.Refuse refuse) {
+    private static String refusal(Myriad myriad, RealScheduler.Verdict real, Pod pod, Decision.Unschedulable refuse) {
         Diagnosis diagnosis = refuse.diagnosis();
         Map<String, Set<String>> victims = new TreeMap<>();
         List<Preemptor.Candidate> candidates = myriad.preemptor.candidates(pod, diagnosis.preemptionCandidates(),
@@ -247,12 +247,12 @@ class RealSchedulerTest {
     private static final class Myriad {
         final PodReader pods = new PodReader();
         final ClusterState cluster = new ClusterState();
-        final Placer placer;
+        final SchedulingAlgorithm placer;
         final Preemptor preemptor;
         final List<DisruptionBudget> budgets = new ArrayList<>();
 
         Myriad(Map<String, List<ObjectNode>> objects, Profile profile) {
-            this.placer = new Placer(cluster, profile, Extenders.NONE, new Random(1));
+            this.placer = new SchedulingAlgorithm(cluster, profile, Extenders.NONE, new Random(1));
             this.preemptor = new Preemptor(cluster, placer, profile, Extenders.NONE, new Random(1));
             objects.forEach((path, list) -> list.forEach(object -> take(path, object)));
         }

@@ -31,7 +31,7 @@ class VolumeStateTest {
 
     private final ClusterState cluster = new ClusterState();
     private final VolumeState volumes = cluster.volumes();
-    private final Placer placer = new Placer(cluster, new Random(1));
+    private final SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
 
     @BeforeEach
     void twoZones() {
@@ -52,8 +52,8 @@ class VolumeStateTest {
 
     private String decide(Pod pod) {
         return switch (placer.decide(pod, 0)) {
-            case Decision.Place place -> place.node();
-            case Decision.Refuse refuse -> refuse.diagnosis().message("");
+            case Decision.Scheduled place -> place.node();
+            case Decision.Unschedulable refuse -> refuse.diagnosis().message("");
         };
     }
 
@@ -85,12 +85,12 @@ class VolumeStateTest {
         volumes.setVolume("right", Volumes.volume("right", "local", "2Gi", "y"));
         Pod pod = pods().claim("c").waiting("p");
         assertThat(decide(pod)).isEqualTo("b");
-        assertThat(volumes.needs(pod).supply(cluster.node("b")).given().values())
+        assertThat(volumes.needs(pod).supply(cluster.node("b")).staticBindings().values())
                 .extracting(volume -> volume.name()).containsExactly("right");
-        volumes.give("right", pod);
-        volumes.give("large", pod);
+        volumes.assume("right", pod);
+        volumes.assume("large", pod);
         assertThat(decide(pods().claim("c").waiting("q"))).contains("didn't find available persistent volumes");
-        volumes.takeBack(pod.uid());
+        volumes.revertAssumed(pod.uid());
         assertThat(decide(pods().claim("c").waiting("q"))).isEqualTo("b");
     }
 

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.scheduler.config.ExtenderSettings;
-import io.myriad.scheduler.core.Algorithm;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Decision;
 import io.myriad.scheduler.core.ExtenderException;
@@ -105,7 +105,7 @@ class HttpExtendersTest {
     private Decision decide(Extenders extenders) {
         ClusterState cluster = new ClusterState();
         List.of("a", "b", "c").forEach(name -> cluster.setNode(Nodes.node(name).build()));
-        return Algorithm.of(Profile.standard("default-scheduler"), cluster, extenders, new Random(1)).placer()
+        return ProfileScheduler.of(Profile.standard("default-scheduler"), cluster, extenders, new Random(1)).algorithm()
                 .decide(pod, 0);
     }
 
@@ -114,12 +114,12 @@ class HttpExtendersTest {
         answers.put("filter", "{'NodeNames':['a','c'],'FailedNodes':{'b':'no licence'}}");
         answers.put("prioritize", "[{'Host':'a','Score':1},{'Host':'c','Score':2}]");
         assertThat(decide(extenders(true, false, PATIENCE)))
-                .isEqualTo(new Decision.Place("c", 3, 2, DeviceRequirements.NONE));
+                .isEqualTo(new Decision.Scheduled("c", 3, 2, DeviceRequirements.NONE));
         assertThat(questions.get("filter").at("/Pod/name").asString()).isEqualTo("p");
         assertThat(questions.get("filter").path("NodeNames")).hasSize(3);
         answers.put("filter", "{'NodeNames':[],'FailedNodes':{'b':'no licence','a':'no licence'},"
                 + "'FailedAndUnresolvableNodes':{'c':'too old'}}");
-        Decision.Refuse refusal = (Decision.Refuse) decide(extenders(true, false, PATIENCE));
+        Decision.Unschedulable refusal = (Decision.Unschedulable) decide(extenders(true, false, PATIENCE));
         assertThat(refusal.diagnosis().message("")).isEqualTo("0/3 nodes are available: 1 too old, 2 no licence.");
         assertThat(refusal.diagnosis().preemptionCandidates()).containsExactlyInAnyOrder("a", "b");
     }
@@ -128,7 +128,7 @@ class HttpExtendersTest {
     void areToldNodesUnlessNamesAreEnough() throws IOException {
         answers.put("filter", "{'Nodes':{'items':[{'metadata':{'name':'b'}}]}}");
         assertThat(decide(extenders(false, false, PATIENCE)))
-                .isEqualTo(new Decision.Place("b", 3, 1, DeviceRequirements.NONE));
+                .isEqualTo(new Decision.Scheduled("b", 3, 1, DeviceRequirements.NONE));
         assertThat(questions.get("filter").at("/Nodes/items")).hasSize(3);
     }
 
@@ -144,13 +144,13 @@ class HttpExtendersTest {
                 .hasMessageEndingWith("claims a filtered node \"z\" which is not found in the input node list");
         answers.put("filter", "never");
         assertThatThrownBy(() -> decide(extenders(true, false, Duration.ofMillis(50)))).hasMessageContaining(url);
-        assertThat(decide(extenders(true, true, Duration.ofMillis(50)))).isInstanceOf(Decision.Place.class);
+        assertThat(decide(extenders(true, true, Duration.ofMillis(50)))).isInstanceOf(Decision.Scheduled.class);
     }
 
     @Test
     void areOnlyAskedAboutPodsWithTheirResources() throws IOException {
         HttpExtenders extenders = extenders(true, false, PATIENCE, "example.com/gpu");
-        assertThat(decide(extenders)).isInstanceOf(Decision.Place.class);
+        assertThat(decide(extenders)).isInstanceOf(Decision.Scheduled.class);
         assertThat(bind(extenders, pod)).isEqualTo("scheduler");
         assertThat(questions).isEmpty();
         answers.put("bind", "{}");

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.scheduler.core.Algorithm;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Profile;
@@ -37,7 +37,7 @@ class DeviceBindingTest {
     private final FakeWriter writer = new FakeWriter();
     private final ClusterState cluster = new ClusterState();
     private final SchedulingLoop loop = new SchedulingLoop(cluster,
-            List.of(Algorithm.of(Profile.standard("default-scheduler"), cluster, Extenders.NONE, new Random(1))),
+            List.of(ProfileScheduler.of(Profile.standard("default-scheduler"), cluster, Extenders.NONE, new Random(1))),
             new SchedulingQueue(1_000, 10_000, (place, event) -> {}), writer, new Silent());
     private long now;
     private int version;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.scheduler.core.VolumeNeeds;
+import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
 import io.myriad.scheduler.model.Pod;
@@ -23,12 +23,12 @@ final class FakeWriter implements PodWriter {
     int room = 100;
 
     @Override
-    public int room() {
+    public int availableBindings() {
         return room - bound.size();
     }
 
     @Override
-    public void supply(Pod pod, VolumeNeeds.Supply volumes) {
+    public void bindVolumes(Pod pod, VolumeRequirements.Bindings volumes) {
         provided.add(volumes.dynamicProvisions() + " for " + pod.name() + " on " + pod.node());
     }
 
@@ -57,7 +57,7 @@ final class FakeWriter implements PodWriter {
     }
 
     @Override
-    public void explain(Pod pod, Pod.Condition condition, String nominatedNode) {
+    public void updateStatus(Pod pod, Pod.Condition condition, String nominatedNode) {
         explained.add(pod.name() + " " + (condition == null ? "" : condition.reason() + " " + condition.message())
                 + " nominated:" + nominatedNode);
     }
@@ -68,7 +68,7 @@ final class FakeWriter implements PodWriter {
     }
 
     @Override
-    public void displace(Pod victim, Pod preemptor) {
+    public void preempt(Pod victim, Pod preemptor) {
         displaced.add(victim.name() + " for " + preemptor.name());
     }
 }

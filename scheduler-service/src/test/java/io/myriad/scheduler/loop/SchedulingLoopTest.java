@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.model.storage.PersistentVolumeClaim;
 import io.myriad.model.storage.StorageClass;
-import io.myriad.scheduler.core.Algorithm;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Pods;
@@ -30,7 +30,7 @@ class SchedulingLoopTest {
     private final ClusterState cluster = new ClusterState();
     private final SchedulingQueue queue = new SchedulingQueue(1_000, 10_000, (place, event) -> {});
     private final SchedulingLoop loop = new SchedulingLoop(cluster,
-            List.of(Algorithm.of(Profile.standard("default-scheduler"), cluster, Extenders.NONE, new Random(1))),
+            List.of(ProfileScheduler.of(Profile.standard("default-scheduler"), cluster, Extenders.NONE, new Random(1))),
             queue, writer,
             new Silent());
     private long now;

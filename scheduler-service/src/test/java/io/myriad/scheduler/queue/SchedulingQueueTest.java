@@ -54,13 +54,13 @@ class SchedulingQueueTest {
     @Test
     void aRefusedPodWaitsForAnEventThatMayHelp() {
         queue.seen(pod("p", 0), 0);
-        queue.refused(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
+        queue.unschedulablePods(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
         assertThat(queue.unschedulable()).isOne();
         queue.tick(60_000);
         assertThat(next(60_000)).isNull();
-        queue.happened(new ClusterEvent.PodPlaced(pods().on("n", "other")), 60_000);
+        queue.onClusterEvent(new ClusterEvent.PodPlaced(pods().on("n", "other")), 60_000);
         assertThat(next(60_000)).isNull();
-        queue.happened(nodeAdded(), 60_000);
+        queue.onClusterEvent(nodeAdded(), 60_000);
         assertThat(next(60_000)).isEqualTo("p");
         assertThat(moves).containsExactly("active:PodAdd", "unschedulable:ScheduleAttemptFailure", "active:NodeAdd");
     }
@@ -68,8 +68,8 @@ class SchedulingQueueTest {
     @Test
     void aPodThatFoundNoNodeAtAllWaitsForAnything() {
         queue.seen(pod("p", 0), 0);
-        queue.refused(queue.next(0), Set.of(), 0);
-        queue.happened(nodeAdded(), 5_000);
+        queue.unschedulablePods(queue.next(0), Set.of(), 0);
+        queue.onClusterEvent(nodeAdded(), 5_000);
         assertThat(next(5_000)).isEqualTo("p");
     }
 
@@ -83,8 +83,8 @@ class SchedulingQueueTest {
             while (!tried.pod().name().equals("p")) {
                 tried = queue.next(now);
             }
-            queue.refused(tried, Set.of(Plugin.NODE_RESOURCES_FIT), now);
-            queue.happened(nodeAdded(), now + 1);
+            queue.unschedulablePods(tried, Set.of(Plugin.NODE_RESOURCES_FIT), now);
+            queue.onClusterEvent(nodeAdded(), now + 1);
             assertThat(queue.backoff()).isOne();
             assertThat(queue.dueMillis()).isEqualTo(now + rest);
             queue.tick(now + rest - 1);
@@ -98,8 +98,8 @@ class SchedulingQueueTest {
     @Test
     void aRestIsCutShortWhenThereIsNothingElseToDoButNotAfterAnError() {
         queue.seen(pod("p", 0), 0);
-        queue.refused(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
-        queue.happened(nodeAdded(), 1);
+        queue.unschedulablePods(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
+        queue.onClusterEvent(nodeAdded(), 1);
         assertThat(queue.backoff()).isOne();
         QueuedPod tried = queue.next(1);
         assertThat(tried.attempts()).isEqualTo(2);
@@ -111,7 +111,7 @@ class SchedulingQueueTest {
     @Test
     void nobodyWaitsLongerThanFiveMinutesForAnEvent() {
         queue.seen(pod("p", 0), 0);
-        queue.refused(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
+        queue.unschedulablePods(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
         queue.flush(300_000);
         assertThat(queue.unschedulable()).isOne();
         queue.flush(300_001);
@@ -123,7 +123,7 @@ class SchedulingQueueTest {
         queue.seen(gated(pod("p", 0), true), 0);
         assertThat(queue.gated()).isOne();
         assertThat(next(1)).isNull();
-        queue.happened(nodeAdded(), 1);
+        queue.onClusterEvent(nodeAdded(), 1);
         assertThat(next(1)).isNull();
         queue.seen(gated(pod("p", 0), false), 2);
         assertThat(queue.gated()).isZero();
@@ -133,7 +133,7 @@ class SchedulingQueueTest {
     @Test
     void aChangedPodIsWorthAnotherTryButNotItsStatusAlone() {
         queue.seen(pod("p", 0), 0);
-        queue.refused(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
+        queue.unschedulablePods(queue.next(0), Set.of(Plugin.NODE_RESOURCES_FIT), 0);
         queue.seen(pod("p", 0), 20_000);
         assertThat(next(20_000)).isNull();
         queue.seen(Pods.waiting(pods().cpu(50).template(), "p", 0), 20_000);
@@ -146,7 +146,7 @@ class SchedulingQueueTest {
         QueuedPod tried = queue.next(0);
         queue.gone("uid-p");
         queue.failed(tried, 0);
-        queue.refused(tried, Set.of(), 0);
+        queue.unschedulablePods(tried, Set.of(), 0);
         assertThat(queue.active() + queue.backoff() + queue.unschedulable()).isZero();
     }
 

@@ -16,9 +16,9 @@ import io.myriad.controller.model.Samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class TimetableTest {
-    private static Timetable timetable(String schedule, String last, @Nullable Long deadline) {
-        return new Timetable(CronSchedule.parse(schedule, ZoneOffset.UTC), Instant.parse(last),
+class ScheduleTimesTest {
+    private static ScheduleTimes timetable(String schedule, String last, @Nullable Long deadline) {
+        return new ScheduleTimes(CronSchedule.parse(schedule, ZoneOffset.UTC), Instant.parse(last),
                 deadline == null ? null : Duration.ofSeconds(deadline));
     }
 
@@ -36,7 +36,7 @@ class TimetableTest {
     })
     void makesUpForTheLastRunThatWasMissed(String schedule, String last, Instant now, Long deadline, Instant latest,
             boolean tooMany) {
-        Timetable.Due due = timetable(schedule, last, deadline).due(now);
+        ScheduleTimes.Due due = timetable(schedule, last, deadline).due(now);
 
         assertThat(due.latest()).isEqualTo(latest);
         assertThat(due.tooMany()).isEqualTo(tooMany);

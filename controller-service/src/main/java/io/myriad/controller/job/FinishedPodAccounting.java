@@ -19,7 +19,7 @@ import io.myriad.controller.model.Pod;
  * @param complete whether all finished pods are included
  * @param actions how often each action of the pod failure policy was applied
  */
-record Counting(List<Pod> release, boolean complete, Map<String, Integer> actions) {
+record FinishedPodAccounting(List<Pod> release, boolean complete, Map<String, Integer> actions) {
     /** Maximum number of uncounted terminated pods in the status, about 20 KB of UIDs. */
     private static final int UIDS_MAX = 500;
 
@@ -28,7 +28,7 @@ record Counting(List<Pod> release, boolean complete, Map<String, Integer> action
      *
      * @param ending whether the Job is being deleted, in which case finalizers are removed from pods in any state
      */
-    static Counting into(JobStatus status, JobSpec spec, JobPods pods, Tally tally, @Nullable Outcome outcome,
+    static FinishedPodAccounting into(JobStatus status, JobSpec spec, JobPods pods, JobProgress tally, @Nullable Outcome outcome,
             boolean ending) {
         status.settle(pods::isTracked);
         List<Pod> release = new ArrayList<>();
@@ -71,6 +71,6 @@ record Counting(List<Pod> release, boolean complete, Map<String, Integer> action
             status.indexes("completedIndexes", tally.succeededIndexes().isEmpty() ? null : tally.succeededIndexes());
             status.indexes("failedIndexes", spec.indexBackoffLimit() == null ? null : tally.failedIndexes());
         }
-        return new Counting(release, complete, actions);
+        return new FinishedPodAccounting(release, complete, actions);
     }
 }

@@ -31,7 +31,7 @@ import io.myriad.scheduler.model.PodTemplate;
  * renewed after half a second, or after as many placements as it has nodes. Without sampling, the result equals that of
  * an exhaustive search.
  */
-public final class Placer {
+public final class SchedulingAlgorithm {
     private static final String TERMS_CONFLICT = "pod affinity terms conflict";
     private static final String OTHER_NODES = "node(s) didn't satisfy plugin(s) [NodeAffinity]";
 
@@ -54,11 +54,11 @@ public final class Placer {
     private long scoringNanos;
 
     /** Creates an instance for the default profile. */
-    public Placer(ClusterState cluster, RandomGenerator random) {
+    public SchedulingAlgorithm(ClusterState cluster, RandomGenerator random) {
         this(cluster, Profile.standard("default-scheduler"), Extenders.NONE, random);
     }
 
-    public Placer(ClusterState cluster, Profile profile, Extenders extenders, RandomGenerator random) {
+    public SchedulingAlgorithm(ClusterState cluster, Profile profile, Extenders extenders, RandomGenerator random) {
         this.cluster = cluster;
         this.profile = profile;
         this.extenders = extenders;
@@ -76,17 +76,17 @@ public final class Placer {
         preparationNanos = 0;
         scoringNanos = 0;
         if (cluster.nodes() == 0) {
-            return new Decision.Refuse(Diagnosis.noNodes());
+            return new Decision.Unschedulable(Diagnosis.noNodes());
         }
         long start = System.nanoTime();
         CycleState cycle = cycle(pod);
         preparationNanos = System.nanoTime() - start;
         if (!cycle.volumes().refusal().isEmpty()) {
-            return new Decision.Refuse(
+            return new Decision.Unschedulable(
                     Diagnosis.of(cluster.nodes(), Plugin.VOLUME_BINDING, cycle.volumes().refusal()));
         }
         if (!cycle.devices().refusal().isEmpty()) {
-            return new Decision.Refuse(
+            return new Decision.Unschedulable(
                     Diagnosis.of(cluster.nodes(), Plugin.DYNAMIC_RESOURCES, cycle.devices().refusal()));
         }
         Pod.Pending pending = pod.pending();
@@ -94,7 +94,7 @@ public final class Placer {
             NodeState nominated = cluster.state(pending.nominatedNode());
             if (nominated != null && isFeasible(cycle, nominated)
                     && !extenders.filter(pod, List.of(nominated.name), new HashMap<>()).isEmpty()) {
-                return new Decision.Place(only(nominated).name, 1, 1, cycle.devices());
+                return new Decision.Scheduled(only(nominated).name, 1, 1, cycle.devices());
             }
         }
         Set<String> named = cycle.pods().namedNodes();
@@ -154,12 +154,12 @@ public final class Placer {
             left = askExtenders(cycle.pod(), found, refusals);
         }
         if (left == 0) {
-            return new Decision.Refuse(diagnose(cycle, refusals), cycle.devices().idle(cycle.pod().uid()));
+            return new Decision.Unschedulable(diagnose(cycle, refusals), cycle.devices().idle(cycle.pod().uid()));
         }
         long start = System.nanoTime();
         NodeState best = best(cycle, candidates, left);
         scoringNanos = System.nanoTime() - start;
-        return new Decision.Place(best.name, evaluated, left, cycle.devices());
+        return new Decision.Scheduled(best.name, evaluated, left, cycle.devices());
     }
 
     private int askExtenders(Pod pod, int found, Map<String, Extenders.FailedNode> refusals) {

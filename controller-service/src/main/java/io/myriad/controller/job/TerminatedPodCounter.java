@@ -8,7 +8,7 @@ import io.myriad.controller.model.Pod;
  * Tracks the number of finished pods that still have the Job tracking finalizer, which shows whether the controller
  * keeps up.
  */
-record EndedPodCounter(JobMetrics metrics) implements InformerHandler<Pod> {
+record TerminatedPodCounter(JobMetrics metrics) implements InformerHandler<Pod> {
     @Override
     public void added(ObjectKey key, Pod now, boolean initial) {
         changed(false, waits(now));

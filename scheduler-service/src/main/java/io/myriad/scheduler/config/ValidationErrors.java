@@ -6,7 +6,7 @@ import java.util.List;
 import io.myriad.api.FieldError;
 
 /** Collects the validation errors of a configuration, in order. */
-final class Findings {
+final class ValidationErrors {
     private final List<String> errors = new ArrayList<>();
 
     void add(FieldError error) {

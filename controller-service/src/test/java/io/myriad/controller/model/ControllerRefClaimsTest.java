@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ClaimsTest {
+class ControllerRefClaimsTest {
     private static CachedObject owner(String more) {
         return Samples.workload(Samples.json("{'apiVersion':'apps/v1','kind':'ReplicaSet','metadata':{'name':'web',"
                 + "'namespace':'default','uid':'me'" + more + "},'spec':{'selector':{'matchLabels':{'app':'web'}}}}"));
@@ -28,7 +28,7 @@ class ClaimsTest {
 
     @Test
     void sortsOutWhoseIsWhose() {
-        Claims<Pod> claims = Claims.of(owner(""), all, Pod::meta);
+        ControllerRefClaims<Pod> claims = ControllerRefClaims.of(owner(""), all, Pod::meta);
         assertThat(claims.owned()).containsExactly(owned);
         assertThat(claims.adoptable()).containsExactly(orphan);
         assertThat(claims.released()).containsExactly(leaving);
@@ -36,7 +36,7 @@ class ClaimsTest {
 
     @Test
     void anOwnerThatIsBeingDeletedChangesNothing() {
-        Claims<Pod> claims = Claims.of(owner(",'deletionTimestamp':'2026-01-01T00:00:00Z'"), all, Pod::meta);
+        ControllerRefClaims<Pod> claims = ControllerRefClaims.of(owner(",'deletionTimestamp':'2026-01-01T00:00:00Z'"), all, Pod::meta);
         assertThat(claims.owned()).containsExactly(owned);
         assertThat(claims.adoptable()).isEmpty();
         assertThat(claims.released()).isEmpty();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The outcomes of the commands of a pod's containers. Created on any thread, then confined to the {@link NodeLoop}
  * thread.
  */
-public final class CommandEnds {
+public final class CommandOutcomes {
     /**
      * How one container exits. There is no entry for a container whose command has an unknown outcome.
      *
@@ -21,7 +21,7 @@ public final class CommandEnds {
     private @Nullable PodSpec lastSpec;
     private @Nullable PodSpec lastResult;
 
-    CommandEnds(List<Outcome> ends) {
+    CommandOutcomes(List<Outcome> ends) {
         this.ends = List.copyOf(ends);
     }
 

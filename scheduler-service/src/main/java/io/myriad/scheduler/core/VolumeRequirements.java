@@ -25,11 +25,11 @@ import io.myriad.scheduler.model.StorageCapacity;
  * @param exclusive its ReadWriteOncePod claims, as {@code namespace/name}
  * @param attached its CSI volumes that count toward a node's attach limits
  */
-public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound, List<Unbound> unbound,
+public record VolumeRequirements(String refusal, List<@Nullable PersistentVolume> bound, List<Unbound> unbound,
         List<String> exclusive,
         Set<VolumeHandle> attached) {
     /** The requirements of a pod without claims. */
-    static final VolumeNeeds NONE = new VolumeNeeds("", List.of(), List.of(), List.of(), Set.of());
+    static final VolumeRequirements NONE = new VolumeRequirements("", List.of(), List.of(), List.of(), Set.of());
 
     /**
      * An unbound claim.
@@ -72,13 +72,13 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
     /**
      * The volume bindings for one node.
      *
-     * @param given the static bindings: the existing volume for each claim
+     * @param staticBindings the static bindings: the existing volume for each claim
      * @param dynamicProvisions the names of the claims to provision dynamically
      */
-    public record Supply(Map<ClaimSpec, PersistentVolume> given, List<String> dynamicProvisions) {}
+    public record Bindings(Map<ClaimSpec, PersistentVolume> staticBindings, List<String> dynamicProvisions) {}
 
-    static VolumeNeeds refused(String why) {
-        return new VolumeNeeds(why, List.of(), List.of(), List.of(), Set.of());
+    static VolumeRequirements refused(String why) {
+        return new VolumeRequirements(why, List.of(), List.of(), List.of(), Set.of());
     }
 
     /** Whether the volumes neither exclude nor favor any node. */
@@ -107,7 +107,7 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
     }
 
     /** Returns the requirements without those of the volume plugins that the profile disables. */
-    VolumeNeeds without(Profile profile) {
+    VolumeRequirements without(Profile profile) {
         boolean binds = profile.filters(Plugin.VOLUME_BINDING);
         boolean zones = profile.filters(Plugin.VOLUME_ZONE);
         List<@Nullable PersistentVolume> seen = new ArrayList<>();
@@ -119,7 +119,7 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
                 seen.add(null);
             }
         }
-        return new VolumeNeeds(binds ? refusal : "", seen, binds ? unbound : List.of(),
+        return new VolumeRequirements(binds ? refusal : "", seen, binds ? unbound : List.of(),
                 profile.filters(Plugin.VOLUME_RESTRICTIONS) ? exclusive : List.of(),
                 profile.filters(Plugin.NODE_VOLUME_LIMITS) ? attached : Set.of());
     }
@@ -173,14 +173,14 @@ public record VolumeNeeds(String refusal, List<@Nullable PersistentVolume> bound
     }
 
     /** Returns the bindings of the unbound claims on this node, or null if they cannot be satisfied there. */
-    public @Nullable Supply supply(Node node) {
+    public @Nullable Bindings supply(Node node) {
         if (rejectUnbound(node) != null) {
             return null;
         }
         Map<ClaimSpec, PersistentVolume> given = new HashMap<>();
         List<Unbound> made = new ArrayList<>();
         divide(node, given, made);
-        return new Supply(given, made.stream().map(claim -> claim.spec.name()).toList());
+        return new Bindings(given, made.stream().map(claim -> claim.spec.name()).toList());
     }
 
     /**

@@ -11,7 +11,7 @@ import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 
 /** Enqueues the workloads affected by a pod change: its controller or, for an orphan, those whose selector matches. */
-public final class OwnerWaker implements InformerHandler<Pod> {
+public final class OwnerEnqueuer implements InformerHandler<Pod> {
     private final String kind;
     private final Informer<CachedObject> workloads;
     private final Consumer<ObjectKey> changed;
@@ -22,7 +22,7 @@ public final class OwnerWaker implements InformerHandler<Pod> {
      * @param changed enqueues a workload that gained or lost a pod or an active replica
      * @param statusChanged enqueues a workload after a status-only change of one of its pods
      */
-    public OwnerWaker(String kind, Informer<CachedObject> workloads, Consumer<ObjectKey> changed,
+    public OwnerEnqueuer(String kind, Informer<CachedObject> workloads, Consumer<ObjectKey> changed,
             Consumer<ObjectKey> statusChanged) {
         this.kind = kind;
         this.workloads = workloads;

@@ -14,11 +14,11 @@ import io.myriad.controller.model.Pod;
  * Deletion expectations: tracks the deleted pods of each workload until the informer has observed the deletions.
  * Thread-safe, provided that one worker at a time handles a key.
  */
-public final class DeletedPods {
+public final class DeletionExpectations {
     private final Informer<Pod> informer;
     private final Map<ObjectKey, Map<String, Informer.Write>> deleted = new ConcurrentHashMap<>();
 
-    public DeletedPods(Informer<Pod> informer) {
+    public DeletionExpectations(Informer<Pod> informer) {
         this.informer = informer;
     }
 

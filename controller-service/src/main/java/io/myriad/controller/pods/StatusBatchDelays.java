@@ -9,7 +9,7 @@ import io.myriad.control.informer.ObjectKey;
  * The batching delay for syncing a workload after status-only pod changes. A sync costs time proportional to the number
  * of pods, and each starting pod changes several times, so the delay grows with the workload's size. Thread-safe.
  */
-public final class CountDelays {
+public final class StatusBatchDelays {
     /** The delay grows by one millisecond for each this many pods. */
     private static final int COUNTED_IN_A_MILLISECOND = 2;
     /** The maximum delay. */

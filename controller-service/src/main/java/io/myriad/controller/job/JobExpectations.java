@@ -10,7 +10,7 @@ import io.myriad.control.informer.Informer;
 import io.myriad.controller.model.Pod;
 
 /** The expectations and backoff state of a Job between syncs. Used by one worker at a time. */
-final class JobMemory {
+final class JobExpectations {
     /** The UIDs of deleted pods whose deletion the cache has not observed yet. */
     final Set<String> deleted = new HashSet<>();
     /** The UIDs of pods whose finalizer removal the cache has not observed yet. */

@@ -13,7 +13,7 @@ import io.myriad.controller.model.Samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each pod is counted once, whenever the controller dies. */
-class CountingTest {
+class FinishedPodAccountingTest {
     private static final Outcome FAILURE = new Outcome(false, "Why", "");
 
     @ParameterizedTest(name = "{0} {1} [{2}]")
@@ -68,14 +68,14 @@ class CountingTest {
         JobSample job = new JobSample("'completions':1000", "",
                 IntStream.range(0, 700).mapToObj(i -> "S").collect(Collectors.joining(" ")));
 
-        Counting counting = Counting.into(job.status, job.spec, job.pods, job.tally, null, false);
+        FinishedPodAccounting counting = FinishedPodAccounting.into(job.status, job.spec, job.pods, job.tally, null, false);
 
         assertThat(counting.release()).hasSize(500);
         assertThat(counting.complete()).isFalse();
     }
 
     private static String counted(JobSample job, Outcome outcome, boolean ending) {
-        return Counting.into(job.status, job.spec, job.pods, job.tally, outcome, ending).release().stream()
+        return FinishedPodAccounting.into(job.status, job.spec, job.pods, job.tally, outcome, ending).release().stream()
                 .map(pod -> pod.meta().name()).sorted().collect(Collectors.joining(" "));
     }
 

@@ -21,7 +21,7 @@ import io.myriad.scheduler.model.SpreadConstraint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Random clusters that change at random: each decision is held against a full search without counters or classes. */
-class PlacerComparisonTest {
+class SchedulingAlgorithmComparisonTest {
     private static final String RACK = "example.com/rack";
     private static final String[] KEYS = {SpreadConstraint.HOSTNAME_KEY, SpreadConstraint.ZONE_KEY, RACK};
 
@@ -36,14 +36,14 @@ class PlacerComparisonTest {
         private final Random random;
         private final FullSearch reference = new FullSearch();
         private final ClusterState cluster = new ClusterState();
-        private final Placer placer;
+        private final SchedulingAlgorithm placer;
         private final List<PodTemplate> templates = new ArrayList<>();
         private int nextPod;
 
         World(long seed) {
             this.seed = seed;
             this.random = new Random(seed);
-            this.placer = new Placer(cluster, random);
+            this.placer = new SchedulingAlgorithm(cluster, random);
             for (int i = 0; i < 12; i++) {
                 templates.add(template());
             }
@@ -60,12 +60,12 @@ class PlacerComparisonTest {
                 Decision decision = placer.decide(pod, step);
                 String what = "seed " + seed + ", step " + step + ", " + pod.template();
                 switch (decision) {
-                    case Decision.Place place -> {
+                    case Decision.Scheduled place -> {
                         assertThat(place.feasible()).as(what).isEqualTo(feasible.size());
                         assertThat(reference.best(pod, feasible)).as(what).contains(place.node());
                         add(pod.on(place.node()));
                     }
-                    case Decision.Refuse refuse -> assertThat(feasible).as(what).isEmpty();
+                    case Decision.Unschedulable refuse -> assertThat(feasible).as(what).isEmpty();
                 }
             }
         }

@@ -16,16 +16,16 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
  * @param adoptable orphans that match
  * @param released objects that it controls but that no longer match
  */
-public record Claims<T>(List<T> owned, List<T> adoptable, List<T> released) {
+public record ControllerRefClaims<T>(List<T> owned, List<T> adoptable, List<T> released) {
     /** Classifies candidates by the owner's selector. */
-    public static <T> Claims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata) {
+    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata) {
         return of(owner, candidates, metadata, any -> true);
     }
 
     /** Classifies candidates by the owner's selector and an additional filter. */
-    public static <T> Claims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata,
+    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata,
             Predicate<T> suitable) {
-        Claims<T> claims = new Claims<>(new ArrayList<>(candidates.size()), new ArrayList<>(), new ArrayList<>());
+        ControllerRefClaims<T> claims = new ControllerRefClaims<>(new ArrayList<>(candidates.size()), new ArrayList<>(), new ArrayList<>());
         boolean ownerLives = !owner.meta().terminating();
         for (T candidate : candidates) {
             ObjectMeta meta = metadata.apply(candidate);

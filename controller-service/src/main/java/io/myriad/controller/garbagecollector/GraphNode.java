@@ -16,7 +16,7 @@ import io.myriad.control.client.Discovery.ApiResource;
  * @param foreground whether it has the {@code foregroundDeletion} finalizer
  * @param orphan whether it has the {@code orphan} finalizer
  */
-record Item(ApiResource resource, String namespace, String name, String uid, String resourceVersion,
+record GraphNode(ApiResource resource, String namespace, String name, String uid, String resourceVersion,
         List<OwnerReference> owners, boolean deleting, boolean foreground, boolean orphan) {
     static final String FOREGROUND_FINALIZER = "foregroundDeletion";
     static final String ORPHAN_FINALIZER = "orphan";
@@ -43,7 +43,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
     }
 
     /** Whether an owner reference of {@code dependent} identifies this object. A UID alone could be wrong or forged. */
-    boolean isMeantBy(Item dependent, OwnerReference reference) {
+    boolean isReferencedBy(GraphNode dependent, OwnerReference reference) {
         return uid.equals(reference.uid()) && name.equals(reference.name())
                 && resource.kind().kind().equals(reference.kind())
                 && resource.kind().group().equals(group(reference.apiVersion()))
@@ -56,7 +56,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
     }
 
     /** Whether another version of this object has the same owners, deletion state and GC finalizers. */
-    boolean hasSameOwnership(Item other) {
+    boolean hasSameOwnership(GraphNode other) {
         return deleting == other.deleting && foreground == other.foreground && orphan == other.orphan
                 && owners.equals(other.owners);
     }
@@ -64,7 +64,7 @@ record Item(ApiResource resource, String namespace, String name, String uid, Str
     /** UID and resource version determine the content. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Item item && uid.equals(item.uid) && resourceVersion.equals(item.resourceVersion);
+        return other instanceof GraphNode item && uid.equals(item.uid) && resourceVersion.equals(item.resourceVersion);
     }
 
     @Override

@@ -31,7 +31,7 @@ import io.myriad.controller.podautoscaler.ScalingHistory.Range;
  * One reconciliation of an autoscaler: gets the scale of its target, computes the desired replicas, and updates the
  * scale. Records the result in the autoscaler's status, with upstream's conditions.
  */
-final class ScalingRound {
+final class AutoscalerSync {
     private static final String ABLE_TO_SCALE = "AbleToScale";
     private static final String SCALING_ACTIVE = "ScalingActive";
     private static final String SCALING_LIMITED = "ScalingLimited";
@@ -40,7 +40,7 @@ final class ScalingRound {
     private static final int UPDATES_MAX = 5;
 
     /** The dependencies that all reconciliations share. */
-    record Tools(ApiClient client, Discovery discovery, MetricsClient metrics, TargetPods pods, EventRecorder recorder,
+    record Dependencies(ApiClient client, Discovery discovery, MetricsClient metrics, TargetPods pods, EventRecorder recorder,
             AutoscalerOptions options, AutoscalerMetrics counts) {}
 
     /** Aborts a reconciliation whose failure has already been recorded in the status and in events. */
@@ -58,7 +58,7 @@ final class ScalingRound {
     /** The desired replicas and the reason for rescaling. */
     private record Desired(int replicas, String reason) {}
 
-    private final Tools tools;
+    private final Dependencies tools;
     private final ObjectReference autoscaler;
     private final String namespace;
     private final JsonNode spec;
@@ -68,7 +68,7 @@ final class ScalingRound {
     private final List<ObjectNode> measured = new ArrayList<>();
 
     /** @param tree the autoscaler, whose status is modified */
-    ScalingRound(Tools tools, ObjectReference autoscaler, ObjectNode tree, Instant now) {
+    AutoscalerSync(Dependencies tools, ObjectReference autoscaler, ObjectNode tree, Instant now) {
         this.tools = tools;
         this.autoscaler = autoscaler;
         this.namespace = autoscaler.namespace();

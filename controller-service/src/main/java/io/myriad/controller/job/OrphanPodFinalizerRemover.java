@@ -25,14 +25,14 @@ import io.myriad.controller.pods.PodWriter;
  * Removes the Job tracking finalizer from orphaned pods, which no Job will count and which could otherwise never be
  * deleted.
  */
-final class TrackedOrphans implements InformerHandler<Pod> {
+final class OrphanPodFinalizerRemover implements InformerHandler<Pod> {
     private final ControllerContext context;
     private final Informer<CachedObject> jobs;
     private final Informer<Pod> pods;
     private final PodWriter writer;
     private final ControlLoop<ObjectKey> loop;
 
-    TrackedOrphans(int workers, PodWriter writer, ControllerContext context) {
+    OrphanPodFinalizerRemover(int workers, PodWriter writer, ControllerContext context) {
         this.context = context;
         this.jobs = context.informers().jobs();
         this.pods = context.informers().pods();

@@ -14,20 +14,20 @@ import io.myriad.controller.model.Pod;
  * @param succeededIndexes the completed indexes; empty for a non-indexed Job
  * @param failedIndexes the indexes that have failed permanently
  */
-record Tally(List<Pod> newlySucceeded, List<Pod> newlyFailed, int succeeded, int failed, Indexes succeededIndexes,
+record JobProgress(List<Pod> newlySucceeded, List<Pod> newlyFailed, int succeeded, int failed, Indexes succeededIndexes,
         Indexes failedIndexes) {
-    static Tally of(JobSpec spec, JobStatus status, JobPods pods) {
+    static JobProgress of(JobSpec spec, JobStatus status, JobPods pods) {
         List<Pod> succeeded = pods.uncounted(JobPods::succeeded, status.succeededPods);
         List<Pod> failed = pods.uncounted(pods::failed, status.failedPods);
         int counting = (int) failed.stream().filter(pod -> !spec.failurePolicy().judge(pod).ignored()).count();
         int failures = status.number("failed") + status.failedPods.size() + counting;
         if (!spec.indexed()) {
             int successes = status.number("succeeded") + status.succeededPods.size() + succeeded.size();
-            return new Tally(succeeded, failed, successes, failures, Indexes.NONE, Indexes.NONE);
+            return new JobProgress(succeeded, failed, successes, failures, Indexes.NONE, Indexes.NONE);
         }
         Indexes done = status.indexes("completedIndexes", spec.indexes()).plus(pods.indexes(JobPods::succeeded));
         Indexes lost = status.indexes("failedIndexes", spec.indexes()).plus(pods.indexes(pods::failsIndex));
-        return new Tally(succeeded, failed, done.size(), failures, done, lost);
+        return new JobProgress(succeeded, failed, done.size(), failures, done, lost);
     }
 
     /** Whether enough pods have succeeded. One is enough for a Job without {@code completions}. */

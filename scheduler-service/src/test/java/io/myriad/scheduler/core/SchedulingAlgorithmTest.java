@@ -15,9 +15,9 @@ import static io.myriad.scheduler.core.Nodes.node;
 import static io.myriad.scheduler.core.Pods.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
-class PlacerTest {
+class SchedulingAlgorithmTest {
     private final ClusterState cluster = new ClusterState();
-    private final Placer placer = new Placer(cluster, new Random(1));
+    private final SchedulingAlgorithm placer = new SchedulingAlgorithm(cluster, new Random(1));
 
     @ParameterizedTest
     @CsvSource({"1,1", "99,99", "100,100", "250,120", "1000,420", "5000,500", "5625,281", "10000,500", "20000,1000"})
@@ -33,7 +33,7 @@ class PlacerTest {
         PodTemplate template = pods().cpu(100).template();
         Set<String> used = new HashSet<>();
         for (int i = 0; i < 3000; i++) {
-            Decision.Place place = (Decision.Place) placer.decide(Pods.waiting(template, "p" + i, 0), i);
+            Decision.Scheduled place = (Decision.Scheduled) placer.decide(Pods.waiting(template, "p" + i, 0), i);
             assertThat(place.feasible()).isEqualTo(420);
             cluster.addPod(Pods.waiting(template, "p" + i, 0).on(place.node()));
             used.add(place.node());
@@ -49,12 +49,12 @@ class PlacerTest {
         PodTemplate template = pods().cpu(400).template();
         for (int i = 0; i < 2; i++) {
             Pod pod = Pods.waiting(template, "p" + i, 0);
-            assertThat(placer.decide(pod, i)).isEqualTo(new Decision.Place("n777", 1000, 1));
+            assertThat(placer.decide(pod, i)).isEqualTo(new Decision.Scheduled("n777", 1000, 1));
             cluster.addPod(pod.on("n777"));
         }
-        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 2)).isInstanceOf(Decision.Refuse.class);
+        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 2)).isInstanceOf(Decision.Unschedulable.class);
         cluster.removePod(Pods.waiting(template, "p0", 0).on("n777"));
-        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 3)).isEqualTo(new Decision.Place("n777", 1000, 1));
+        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 3)).isEqualTo(new Decision.Scheduled("n777", 1000, 1));
     }
 
     @Test
@@ -63,13 +63,13 @@ class PlacerTest {
         Pod important = Pods.waiting(pods().cpu(800).template(), "important", 10);
         cluster.nominate(important, "a");
         assertThat(placer.decide(Pods.waiting(pods().cpu(400).template(), "small", 5), 0))
-                .isInstanceOf(Decision.Refuse.class);
+                .isInstanceOf(Decision.Unschedulable.class);
         assertThat(placer.decide(Pods.waiting(pods().cpu(400).template(), "higher", 11), 0))
-                .isInstanceOf(Decision.Place.class);
-        assertThat(placer.decide(important, 0)).isInstanceOf(Decision.Place.class);
-        cluster.withdraw(important.uid());
+                .isInstanceOf(Decision.Scheduled.class);
+        assertThat(placer.decide(important, 0)).isInstanceOf(Decision.Scheduled.class);
+        cluster.clearNomination(important.uid());
         assertThat(placer.decide(Pods.waiting(pods().cpu(400).template(), "small", 5), 0))
-                .isInstanceOf(Decision.Place.class);
+                .isInstanceOf(Decision.Scheduled.class);
     }
 
     @Test
@@ -79,7 +79,7 @@ class PlacerTest {
         Pod waiting = pods().cpu(100).waiting("p");
         Pod nominated = new Pod(waiting.uid(), waiting.name(), waiting.template(), 0, "", false, false, 0,
                 new Pod.Pending("default-scheduler", false, "b", true, null, 1, "1"));
-        assertThat(placer.decide(nominated, 0)).isEqualTo(new Decision.Place("b", 1, 1));
+        assertThat(placer.decide(nominated, 0)).isEqualTo(new Decision.Scheduled("b", 1, 1));
     }
 
     @Test

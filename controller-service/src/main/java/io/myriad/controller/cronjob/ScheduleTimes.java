@@ -13,7 +13,7 @@ import io.myriad.api.value.CronSchedule;
  * @param last the last schedule time, or else the creation time
  * @param deadline the starting deadline, or null
  */
-record Timetable(CronSchedule schedule, Instant last, @Nullable Duration deadline) {
+record ScheduleTimes(CronSchedule schedule, Instant last, @Nullable Duration deadline) {
     private static final int MISSED_MANY = 100;
     /** Added to the requeue delay to tolerate clock skew. */
     private static final Duration MARGIN = Duration.ofMillis(100);
