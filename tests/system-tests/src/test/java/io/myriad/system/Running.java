@@ -29,6 +29,10 @@ final class Running implements AutoCloseable {
         }
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     boolean isAlive() { return process.isAlive(); }
 
     /** Waits until it has ended by itself; returns its exit code. */
