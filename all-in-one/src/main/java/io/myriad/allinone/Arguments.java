@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What is to run: the content of the file that {@code --arguments} names.
+ * The content of the file that {@code --arguments} names: the services to run, and their flags.
  *
  * <pre>
  * generation 3
@@ -18,25 +18,25 @@ import java.util.regex.Pattern;
  * --secure-port=6443
  * </pre>
  *
- * @param generation counts the versions of the file; written back when this one runs
- * @param sections the services, in the file's order; one whose section has changed is started anew
+ * @param generation the version of the file, which is reported back when it has been applied
+ * @param sections the services, in the file's order; a service whose section has changed is restarted
  */
 record Arguments(int generation, Map<String, Section> sections) {
     private static final Pattern GENERATION = Pattern.compile("generation (\\d{1,9})");
     private static final Pattern HEADER = Pattern.compile("\\[([a-z-]+)(?: restart (\\d{1,9}))?]");
 
     /**
-     * One service's part.
+     * The section of one service.
      *
-     * @param restart a number whose change asks for a restart
+     * @param restart a counter that is incremented to request a restart
      * @param flags the service's flags
      */
     record Section(int restart, List<String> flags) {}
 
     /**
-     * Reads the file's content.
+     * Parses the file's content.
      *
-     * @throws ServiceStartException naming the line that it does not understand
+     * @throws ServiceStartException with the number of the first invalid line
      */
     static Arguments parse(String text) throws ServiceStartException {
         int generation = 0;

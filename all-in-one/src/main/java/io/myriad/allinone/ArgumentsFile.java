@@ -14,7 +14,7 @@ import io.myriad.files.TextFile;
  * applied, and {@code FILE.failed}, if it exists then, why a service of it does not run.
  */
 record ArgumentsFile(Path path) {
-    /** The file is there within a second, or the command that writes it has ended. */
+    /** How long to wait for the file. The command writes it within a second, unless it has been terminated. */
     private static final Duration CREATION_LIMIT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 

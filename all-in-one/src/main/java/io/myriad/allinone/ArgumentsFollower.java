@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.wait.Backoff;
 
 /**
- * Applies the {@link ArgumentsFile} whenever it changes: services whose section differs are restarted, stopped or added.
- * A service that fails to start is retried with a backoff while the others keep running.
+ * Applies the {@link ArgumentsFile} whenever it changes: services whose section differs are restarted, stopped or
+ * added. A service that fails to start is retried with a backoff while the others keep running.
  */
 final class ArgumentsFollower {
     private static final Logger log = LoggerFactory.getLogger(ArgumentsFollower.class);

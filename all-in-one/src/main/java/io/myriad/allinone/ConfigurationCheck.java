@@ -11,13 +11,12 @@ import io.myriad.starter.StartupFailures;
 
 /**
  * Validates the flags of services and the files that they name, by preparing each service without starting it. Standard
- * input has the {@link Arguments}. If something is invalid, the exit code is 1, and the last line of standard error says
- * what.
+ * input has the {@link Arguments}. If something is invalid, the exit code is 1, and the last line of standard error
+ * says what.
  */
 public final class ConfigurationCheck {
     private ConfigurationCheck() {}
 
-    /** Runs the check. */
     public static void main(String... none) throws IOException, ServiceStartException {
         Optional<String> problem = problem(
                 Arguments.parse(new String(System.in.readAllBytes(), StandardCharsets.UTF_8)));

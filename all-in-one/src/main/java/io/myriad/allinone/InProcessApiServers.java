@@ -15,8 +15,8 @@ import io.myriad.control.http.ServerConnection;
 public final class InProcessApiServers implements InProcessServers {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
     /**
-     * Whether this JVM records a startup cache. Every second connection then uses the network, so that the cache also knows
-     * which methods services in processes of their own run often.
+     * Whether this JVM records a startup cache. Every second connection then uses the network, so that the cache also
+     * knows which methods services in processes of their own run often.
      */
     private static final boolean RECORDING = Boolean.getBoolean("myriad.recording");
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();

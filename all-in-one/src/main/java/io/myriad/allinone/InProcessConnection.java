@@ -17,8 +17,8 @@ import io.myriad.control.http.ServerConnection;
 import io.myriad.starter.logging.ServiceName;
 
 /**
- * A connection whose requests are direct calls of an API server in this JVM. If the server is not running, they fail like
- * connections to a closed port.
+ * A connection whose requests are direct calls of an API server in this JVM. If the server is not running, they fail
+ * like connections to a closed port.
  */
 final class InProcessConnection implements ServerConnection {
     private final URI server;
@@ -52,10 +52,13 @@ final class InProcessConnection implements ServerConnection {
 
     @Override
     public void close() {
-        // The server breaks off what is under way when it stops, and callers cancel what they no longer want.
+        // The server aborts in-flight requests when it stops, and callers cancel their own.
     }
 
-    /** Arrives on a thread that any service's request may have started, and that now works for the receiver's. */
+    /**
+     * Receives a response on a thread that another service may have started, and attributes that thread's log messages
+     * to the requesting service.
+     */
     private record Answer(HttpReceiver receiver, String service) implements InProcessTransport.Receiver {
         private HttpReceiver enter() {
             ServiceName.set(service);

@@ -6,27 +6,26 @@ import java.util.List;
  * A service that this process can run.
  *
  * @param name its name in the arguments and in the log
- * @param dependencies the services that must have started before it is started, where they are asked for at all
- * @param factory how it is made
+ * @param dependencies the services that must start first, if the arguments include them
  */
 record ServiceDefinition(String name, List<String> dependencies, Factory factory) {
 
-    /** Makes a service. */
+    /** Creates instances of a service. */
     interface Factory {
         /**
-         * Makes it ready to start, without asking any other service for anything.
+         * Prepares an instance without sending requests to other services.
          *
          * @param arguments its flags, as for a process of its own
          */
         Instance create(List<String> arguments);
     }
 
-    /** A service that has been made. */
+    /** A prepared service. */
     interface Instance extends AutoCloseable {
         /**
-         * Starts it and returns when it runs; it is closed if that fails.
+         * Starts the service and returns when it runs. Closes it if the start fails.
          *
-         * @param onClosed called when it has run and has been closed
+         * @param onClosed called when the running service is closed
          */
         void start(Runnable onClosed);
 

@@ -36,10 +36,8 @@ final class ServiceGroup {
     private record Running(Arguments.Section section, ServiceDefinition.Instance handle) {}
 
     /**
-     * Nothing runs yet.
-     *
-     * @param table the services that there are, each behind those that it needs
-     * @param onUnexpectedEnd is told the name of a service that has ended without being asked to
+     * @param table all known services, each after its dependencies
+     * @param onUnexpectedEnd receives the name of a service that has stopped by itself
      */
     ServiceGroup(List<ServiceDefinition> table, Consumer<String> onUnexpectedEnd) {
         this.table = table;
@@ -47,9 +45,9 @@ final class ServiceGroup {
     }
 
     /**
-     * Makes what runs be what is asked for, and returns when it runs.
+     * Starts, restarts and stops services to match the arguments, and returns when they run.
      *
-     * @throws ServiceStartException if a service does not start; those that do not depend on it run then
+     * @throws ServiceStartException if a service fails to start; services that do not depend on it are started anyway
      */
     void apply(Arguments arguments) throws ServiceStartException, InterruptedException {
         Set<String> known = Set.copyOf(table.stream().map(ServiceDefinition::name).toList());
@@ -84,7 +82,7 @@ final class ServiceGroup {
     /** Whether no service runs. */
     boolean isEmpty() { return running.isEmpty(); }
 
-    /** Completes when all of these have started that are starting. */
+    /** Returns a future that completes when the pending starts of the named services have completed. */
     private static CompletableFuture<Void> all(Map<String, CompletableFuture<Void>> starts, List<String> names) {
         return CompletableFuture.allOf(starts.entrySet().stream().filter(start -> names.contains(start.getKey()))
                 .map(Map.Entry::getValue).toArray(CompletableFuture[]::new));
@@ -148,7 +146,7 @@ final class ServiceGroup {
             try {
                 start.getValue().get();
             } catch (CancellationException dependencyFailed) {
-                // The failure of what it depends on is the one to tell.
+                // The failure of its dependency is reported instead.
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (first == null) {
@@ -191,7 +189,7 @@ final class ServiceGroup {
         }
     }
 
-    /** Stops everything, each service before those that it needs; those that are just starting are interrupted. */
+    /** Stops all services, each before its dependencies, and interrupts those that are starting. */
     void close() {
         closed = true;
         starters.forEach(Thread::interrupt);

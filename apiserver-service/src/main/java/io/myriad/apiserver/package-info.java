@@ -1,4 +1,7 @@
-/** The API server process: command-line flags, wiring, and health. The packages below do not depend on Spring. */
+/**
+ * The API server's Spring Boot application: flags, wiring and health. The packages below, except {@code properties}, do
+ * not depend on Spring.
+ */
 @NullMarked
 package io.myriad.apiserver;
 

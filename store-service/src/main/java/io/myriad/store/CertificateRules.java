@@ -46,7 +46,8 @@ public record CertificateRules(@Nullable Path revocations, Set<String> commonNam
 
     private static boolean isRevoked(X509Certificate certificate, Path list) throws CertificateException {
         try (InputStream in = Files.newInputStream(list)) {
-            // Not isRevoked, which wants the list to be of the certificate's issuer: etcd looks at serial numbers alone.
+            // etcd compares only serial numbers, while isRevoked would also require the list to be from the
+            // certificate's issuer.
             return ((X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in))
                     .getRevokedCertificate(certificate.getSerialNumber()) != null;
         } catch (IOException | java.security.cert.CRLException e) {
@@ -62,7 +63,7 @@ public record CertificateRules(@Nullable Path revocations, Set<String> commonNam
         }
     }
 
-    /** Whether a certificate may be shown for a host, by RFC 6125: a wildcard stands for one label. */
+    /** Whether a certificate is valid for a host. As in RFC 6125, a wildcard matches one label. */
     private static boolean isFor(X509Certificate certificate, String host) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();

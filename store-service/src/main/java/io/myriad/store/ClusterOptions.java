@@ -20,15 +20,15 @@ import io.myriad.store.raft.Member;
 import io.myriad.store.server.options.FeatureGates;
 
 /**
- * The cluster that a member begins or joins.
+ * The cluster that a member creates or joins.
  *
  * @param self this member, one of {@code members}
  * @param members the initial cluster
- * @param existing whether it runs already
- * @param snapshot etcd's database that an empty data directory begins with; null: it begins with nothing
- * @param forceNew whether a member that has run before goes on as the only one of its cluster
- * @param rejoinWhenEmpty whether a member without data joins its running cluster again
- * @param from the address from where this member connects to the others; null: the system chooses
+ * @param existing whether the cluster is already running
+ * @param snapshot an etcd snapshot that initializes an empty data directory, or null
+ * @param forceNew whether a member with data continues as a cluster of one
+ * @param rejoinWhenEmpty whether a member without data rejoins its running cluster
+ * @param from the local address of connections to peers, or null for any
  */
 record ClusterOptions(Member self, List<Member> members, boolean existing, @Nullable Path snapshot, boolean forceNew,
         boolean rejoinWhenEmpty, @Nullable InetAddress from) {
@@ -73,7 +73,7 @@ record ClusterOptions(Member self, List<Member> members, boolean existing, @Null
                 .toList();
     }
 
-    /** The first address among those where the others reach this member; names and the loopback are none, as in etcd. */
+    /** Returns the first advertised peer address. As in etcd, host names and loopback addresses are skipped. */
     private static @Nullable InetAddress address(List<URI> advertised) {
         for (URI url : advertised) {
             if (NetUtil.isValidIpV4Address(url.getHost()) || NetUtil.isValidIpV6Address(url.getHost())) {

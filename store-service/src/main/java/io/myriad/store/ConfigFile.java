@@ -19,14 +19,14 @@ import io.myriad.flags.InvalidFlagException;
  */
 final class ConfigFile {
 
-    /** How the keys of a section are called as flags. */
+    /** The prefix that turns the keys of a section into flag names. */
     private static final Map<String, String> SECTIONS = Map.of("client-transport-security", "",
             "peer-transport-security",
             "peer-");
 
     private ConfigFile() {}
 
-    /** The flags that say the same; throws with a message for the user if the file cannot be used. */
+    /** Returns the equivalent flags; throws with a message for the user if the file is invalid. */
     static String[] flags(Path file) {
         JsonNode document;
         try {

@@ -26,11 +26,14 @@ import io.myriad.store.raft.JRaftLog;
  */
 final class DataDirectory implements AutoCloseable {
 
-    /** 1 kept the state in snapshots of the log, 2 in a page file; 3 has members' numbers in the log, not their addresses. */
+    /**
+     * Format 1 kept the state in Raft snapshots, and 2 in a page file. In 3, the log identifies members by ID instead
+     * of by address.
+     */
     private static final int FORMAT = 3;
     private static final String RAFT = "raft";
     private static final String IDENTITY_FILE = "member.properties";
-    /** Certificates that the member made, as etcd calls their directory. */
+    /** The directory of self-signed certificates, named as in etcd. */
     static final String FIXTURES = "fixtures";
 
     private final Path directory;
@@ -39,18 +42,21 @@ final class DataDirectory implements AutoCloseable {
     private final Identity identity;
 
     /**
-     * Whose directory it is.
+     * The member that owns the directory.
      *
-     * @param joined whether the cluster was running when the member came to it
+     * @param joined whether the member joined a running cluster
      */
     record Identity(long clusterId, long memberId, boolean joined) {}
 
-    /** What begins in an empty directory; throws with a message for the user. */
+    /** Initializes an empty directory; throws with a message for the user. */
     interface First {
-        /** Finds out who the member is. */
+        /** Determines the cluster ID and member ID. */
         Identity identity() throws IOException;
 
-        /** Creates the initial files, if any, in a directory that does not exist yet. If it fails, the directory is deleted. */
+        /**
+         * Creates the initial files, if any, in a directory that does not exist yet. If it fails, the directory is
+         * deleted.
+         */
         void makeState(Identity identity, Path raftDirectory) throws IOException;
     }
 
@@ -61,7 +67,10 @@ final class DataDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Opens or makes the directory; throws with a message for the user if it is in use or not the store's. Changes nothing then. */
+    /**
+     * Opens or creates the directory. If it is in use or is not a store's, changes nothing and throws with a message
+     * for the user.
+     */
     static DataDirectory open(Path directory, First first) throws IOException {
         OwnerOnly.create(directory);
         FileChannel lockFile = OwnerOnly.open(directory.resolve("lock"), Set.of(StandardOpenOption.CREATE,
@@ -137,7 +146,10 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Only what would be taken for a member's is refused: the directory may be a disk's root, or a place where an administrator keeps certificates. */
+    /**
+     * Rejects only files that would be mistaken for a member's, since the directory may be a mount point or contain
+     * certificates.
+     */
     private static void requireUnused(Path directory) throws IOException {
         if (Files.exists(directory.resolve("member"))) {
             throw new IOException(
@@ -156,12 +168,11 @@ final class DataDirectory implements AutoCloseable {
         DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whose directory it is. */
     Identity identity() {
         return identity;
     }
 
-    /** Where the log, votes and snapshots are. */
+    /** Returns the directory of the Raft log, hard state and snapshots. */
     Path raft() throws IOException {
         Path raft = directory.resolve(RAFT);
         if (Files.exists(DurableFile.temporaryPath(raft))) {
@@ -173,9 +184,11 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Keeps the log elsewhere, on another disk for instance. A link says where from then on, so a start that is not told finds it too.
+     * Places the Raft log in another directory ({@code --wal-dir}). A link records the location, so a later start
+     * without the flag finds it too.
      *
-     * @throws IOException with a message for the user if the log is somewhere else already, or the place is another's
+     * @throws IOException with a message for the user if the log is already elsewhere, or the directory belongs to
+     *         another member
      */
     void keepLogIn(Path elsewhere) throws IOException {
         Path place = elsewhere.toAbsolutePath().normalize();

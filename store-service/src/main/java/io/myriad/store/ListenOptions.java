@@ -9,14 +9,14 @@ import io.myriad.flags.InvalidFlagException;
 import io.myriad.store.properties.ListenProperties;
 
 /**
- * Where who is served.
+ * The listen and advertise URLs of a member.
  *
- * @param clients clients of gRPC, and of HTTP if there is nothing else for them
- * @param advertised where clients are told to go
- * @param peers other members
- * @param isForPeers whether {@code peers} was given, so that a cluster of one can grow
- * @param http clients of HTTP, if not at {@code clients}
- * @param metrics who reads health and metrics, beside {@code clients}
+ * @param clients for gRPC clients, and for HTTP clients unless {@code http} is set
+ * @param advertised the client URLs that are published to the cluster
+ * @param peers for other members
+ * @param isForPeers whether {@code peers} was set explicitly, so that a cluster of one can grow
+ * @param http separate URLs for HTTP clients
+ * @param metrics additional URLs for health and metrics
  */
 record ListenOptions(List<URI> clients, List<String> advertised, List<URI> peers, boolean isForPeers, List<URI> http,
         List<URI> metrics) {
@@ -50,7 +50,7 @@ record ListenOptions(List<URI> clients, List<String> advertised, List<URI> peers
         return requirePorts(name, urls);
     }
 
-    /** As etcd, which knows no usual port. */
+    /** Requires an explicit port in each URL, as etcd does. */
     static List<URI> requirePorts(String name, List<URI> urls) {
         for (URI url : urls) {
             requirePort(name, url);

@@ -29,13 +29,13 @@ import io.myriad.store.state.Membership;
  */
 final class MemberBootstrap implements DataDirectory.First {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberBootstrap.class);
+    private static final Logger log = LoggerFactory.getLogger(MemberBootstrap.class);
 
     private final StoreOptions options;
     private final @Nullable SslContext tls;
     private Membership known;
 
-    /** @param tls what to connect to other members with; null: plaintext */
+    /** @param tls the client context for connections to peers; null for plaintext */
     MemberBootstrap(StoreOptions options, @Nullable SslContext tls) {
         this.options = options;
         this.tls = tls;
@@ -43,17 +43,17 @@ final class MemberBootstrap implements DataDirectory.First {
                 .begin(options.cluster().members().stream().map(MemberBootstrap::message).toList());
     }
 
-    /** A member that has never run has no name yet. */
+    /** Converts a member to its API message; one that has never started has no name. */
     private static io.myriad.store.api.Member message(Member member) {
         return io.myriad.store.api.Member.newBuilder().setID(member.id()).addAllPeerURLs(member.peerUrls()).build();
     }
 
-    /** The members, as far as they are known now: those of the running cluster if it was asked. */
+    /** Returns the members that are known so far: those of the running cluster, if it was queried. */
     Membership known() {
         return known;
     }
 
-    /** Finds out who this member is; throws with a message for the user if it may not begin. */
+    /** Determines this member's identity; throws with a message for the user if it must not start. */
     @Override
     public DataDirectory.Identity identity() throws IOException {
         MemberListResponse cluster = ask();
@@ -91,7 +91,7 @@ final class MemberBootstrap implements DataDirectory.First {
                         return response;
                     }
                 } catch (InvalidProtocolBufferException e) {
-                    LOG.warn("Failed to get cluster members from {}: {}", url, e.getMessage());
+                    log.warn("Failed to get cluster members from {}: {}", url, e.getMessage());
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new IOException("interrupted while asking " + url + " for the members of the cluster");
@@ -110,7 +110,7 @@ final class MemberBootstrap implements DataDirectory.First {
         }
     }
 
-    /** Whether the other members have just begun the cluster, and this one with them. */
+    /** Whether the other members have just bootstrapped the cluster, with this one as an initial member. */
     private boolean isBeginning(MemberListResponse cluster) {
         long id = options.cluster().self().id();
         return cluster.getMembersList().stream()
@@ -148,7 +148,7 @@ final class MemberBootstrap implements DataDirectory.First {
             }
         }
         known = Membership.UNKNOWN.begin(cluster.getMembersList());
-        LOG.info("Joining cluster {} as member {}", Long.toHexString(cluster.getHeader().getClusterId()),
+        log.info("Joining cluster {} as member {}", Long.toHexString(cluster.getHeader().getClusterId()),
                 Long.toHexString(self));
         return new DataDirectory.Identity(cluster.getHeader().getClusterId(), self, true);
     }

@@ -43,7 +43,7 @@ import io.myriad.store.value.ValueNamespace;
 /** The running store as a Spring bean. It opens everything in order on start and closes it in reverse order. */
 public final class StoreService implements Service {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreService.class);
+    private static final Logger log = LoggerFactory.getLogger(StoreService.class);
     private static final long LEADER_POLL_MILLIS = 2;
     private static final long SINGLE_MEMBER_LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -108,7 +108,7 @@ public final class StoreService implements Service {
         StoreMember opening = openMember(directory.identity(), self, raft, known, transport);
         boolean soleVoter = opening.log().group().isSoleVoter();
         if (soleVoter) {
-            // Before peers can connect: members that were removed may not know yet that they cannot lead.
+            // Wins the election before peers can connect, since removed members may still campaign.
             awaitLeader(opening, System.nanoTime() + SINGLE_MEMBER_LEADER_WAIT_NANOS);
         }
         listenForPeers(transport, soleVoter);
@@ -122,7 +122,7 @@ public final class StoreService implements Service {
         options.tls().peers().make(hosts(options.listen().peers()), options.tls().selfSignedValidity());
     }
 
-    /** What this member connects to its peers with; null for plaintext. */
+    /** Returns the TLS context for connections to peers; null for plaintext. */
     private @Nullable SslContext peerClientTls() throws IOException {
         boolean secure = options.cluster().self().peerUrls().getFirst().startsWith("https:");
         return secure ? tls(TlsContexts.peerClient(options.tls().toPeers(), options.tls().rules())) : null;
@@ -136,14 +136,14 @@ public final class StoreService implements Service {
 
     private Path openRaftDirectory(DataDirectory directory) throws IOException {
         Path raft = directory.raft();
-        Path log = options.logDirectory();
-        if (log != null) {
-            directory.keepLogIn(log);
+        Path logDirectory = options.logDirectory();
+        if (logDirectory != null) {
+            directory.keepLogIn(logDirectory);
         }
         return raft;
     }
 
-    /** The members as this one last knew them. With --force-new-cluster it removes all others first. */
+    /** Returns the last known membership. With --force-new-cluster, removes all other members first. */
     private Membership readMembers(Path raft, Member self, MemberBootstrap bootstrap) throws IOException {
         Membership known = new MembersFile(raft).read();
         if (known.removed().contains(self.id())) {
@@ -193,9 +193,9 @@ public final class StoreService implements Service {
         long clusterId = identity.clusterId();
         // Several clusters of one member may run in one process, all with etcd's default peer URL.
         String group = "store-" + Long.toHexString(clusterId) + (listening ? "" : "-" + UUID.randomUUID());
-        Path log = options.logDirectory();
+        Path logDirectory = options.logDirectory();
         return new Bootstrap(clusterId, group, self, initialMembers(identity), known, options.listen().advertised(),
-                raft, log == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, log));
+                raft, logDirectory == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, logDirectory));
     }
 
     private void serveClients(StoreMember opening) throws IOException {
@@ -209,17 +209,17 @@ public final class StoreService implements Service {
         opening.failed().thenAccept(failed::complete);
         for (int i = 0; i < clientPorts.size(); i++) {
             GrpcEndpoint.Listen listen = listens.get(i);
-            LOG.info("serving client traffic on {}{}:{}",
+            log.info("serving client traffic on {}{}:{}",
                     listen.ssl() == null ? "http://" : listen.plaintextToo() ? "http:// and https://" : "https://",
                     listen.address().getHostString(), clientPorts.get(i));
         }
     }
 
-    /** Tells the cluster this member's client URLs as soon as there is a leader, and is ready then. */
+    /** Publishes this member's client URLs as soon as there is a leader, and then becomes ready. */
     private void publish(StoreMember opening, boolean soleVoter) {
         Runnable ready = () -> {
             caughtUp = true;
-            LOG.info("ready to serve client requests");
+            log.info("ready to serve client requests");
         };
         if (soleVoter) {
             opening.publish(ready);
@@ -270,7 +270,7 @@ public final class StoreService implements Service {
                     url.getScheme().equals("https")
                             ? tls(TlsContexts.peerServer(options.tls().peers(), options.tls().rules()))
                             : null);
-            LOG.info("serving member traffic on {}", url);
+            log.info("serving member traffic on {}", url);
         }
     }
 
@@ -327,7 +327,7 @@ public final class StoreService implements Service {
             try {
                 each.close();
             } catch (Exception e) {
-                LOG.warn("Failed to close {}: {}", each.getClass().getSimpleName(), e.toString());
+                log.warn("Failed to close {}: {}", each.getClass().getSimpleName(), e.toString());
             }
         }
         opened.clear();

@@ -1,6 +1,6 @@
 package io.myriad.store;
 
-/** The store cannot start, for a reason that the user can do something about; the message is one line. */
+/** The store cannot start because of its configuration or environment. The message is one line for the user. */
 public final class StoreStartException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -29,9 +29,12 @@ import io.myriad.certificates.TrustedAuthorities;
 
 /** Creates TLS contexts from PEM files and reloads them when the files change. */
 final class TlsContexts {
-    private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
+    private static final Logger log = LoggerFactory.getLogger(TlsContexts.class);
 
-    /** gRPC clients offer HTTP/2 alone; who offers both, as a browser or curl, wants a page. */
+    /**
+     * gRPC clients offer only HTTP/2. Clients that offer both protocols, such as browsers and curl, want the HTTP
+     * endpoints.
+     */
     private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
@@ -81,7 +84,7 @@ final class TlsContexts {
             requireReadable(file);
         }
         return Reloaded.every(Reloaded.INTERVAL, read,
-                () -> read(certificate, key, authorities, files.rules(), rules, server, more), LOG::info, LOG::warn);
+                () -> read(certificate, key, authorities, files.rules(), rules, server, more), log::info, log::warn);
     }
 
     private static SslContext read(Path certificate, Path key, @Nullable Path authorities, CertificateRules allowed,
@@ -95,7 +98,8 @@ final class TlsContexts {
             if (authorities != null) {
                 builder.trustManager(new RestrictedTrust(trust(authorities), allowed));
                 if (server) {
-                    // With or without --client-cert-auth, as etcd has it: that says only whether a certificate's name is a user's.
+                    // As in etcd, also without --client-cert-auth, which only decides whether the common name is a user
+                    // name.
                     builder.clientAuth(ClientAuth.REQUIRE);
                 }
             }

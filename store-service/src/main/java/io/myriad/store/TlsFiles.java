@@ -15,13 +15,12 @@ import io.myriad.certificates.Credential;
 import io.myriad.flags.InvalidFlagException;
 
 /**
- * Certificate, key and trusted authorities of a listener.
+ * The certificate, key and trusted CAs of a listener.
  *
- * @param selfSigned whether the member makes certificate and key itself; the members of such a cluster do not check
- *             each other's
- * @param trustedAuthorities null: those that the system trusts
- * @param clientCertificates whether who connects must show a certificate
- * @param rules who is refused although an authority signed his certificate
+ * @param selfSigned whether the member generates the certificate and key; such members do not verify each other's
+ * @param trustedAuthorities null for the system's CAs
+ * @param clientCertificates whether clients must present a certificate
+ * @param rules further restrictions on certificates that a trusted CA has signed
  */
 public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean selfSigned,
         @Nullable Path trustedAuthorities, boolean clientCertificates, CertificateRules rules) {
@@ -52,9 +51,10 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean s
     boolean isConfigured() { return certificate != null && key != null; }
 
     /**
-     * Makes certificate and key if they are the member's to make and are not there, or not valid any more. Those that are there stay, so that a client that trusts them need not ask again.
+     * Generates the self-signed certificate and key if they are missing or expired. Valid ones are kept, since clients
+     * may trust them.
      *
-     * @param hosts names and addresses that clients use
+     * @param hosts the subject alternative names
      */
     void make(List<String> hosts, Duration validity) throws IOException {
         if (!selfSigned || certificate == null || key == null) {
@@ -69,14 +69,14 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean s
         }
     }
 
-    /** The same with another certificate, for connections that the member opens. */
+    /** Returns a copy with another certificate, for outgoing connections. */
     TlsFiles showing(@Nullable Path otherCertificate, @Nullable Path otherKey) {
         return otherCertificate == null
                 ? this
                 : new TlsFiles(otherCertificate, otherKey, selfSigned, trustedAuthorities, clientCertificates, rules);
     }
 
-    /** The same for clients of other authorities. */
+    /** Returns a copy that trusts other CAs. */
     TlsFiles trusting(Path otherAuthorities) {
         return new TlsFiles(certificate, key, selfSigned, otherAuthorities, clientCertificates,
                 new CertificateRules(null, Set.of(), Set.of()));

@@ -10,15 +10,15 @@ import io.myriad.store.properties.PeerTlsProperties;
 import io.myriad.store.properties.TlsProperties;
 
 /**
- * TLS with clients and between members.
+ * The TLS settings for clients and between members.
  *
  * @param clients the listeners for clients
  * @param peers the listeners for other members
  * @param toPeers connections to other members
- * @param rules which TLS is spoken
- * @param metricsReaders authorities whose certificates open the pages at {@code --listen-metrics-urls} other than health, which is open to everybody then; null: who connects needs one of the
- *     clients' authorities
- * @param selfSignedValidity of the certificates that the member makes itself
+ * @param rules the protocol versions and cipher suites
+ * @param metricsReaders the CAs for {@code --listen-metrics-urls}, whose health endpoints then need no certificate;
+ *         null to use the clients' CAs
+ * @param selfSignedValidity the validity of generated certificates
  */
 record TlsOptions(TlsFiles clients, TlsFiles peers, TlsFiles toPeers, TlsRules rules, @Nullable Path metricsReaders,
         Duration selfSignedValidity) {

@@ -27,7 +27,7 @@ public record TlsRules(List<String> protocols, List<String> ciphers) {
             "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
             "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256");
-    /** What Go calls insecure, and this Java does not speak any more. */
+    /** The cipher suites that Go lists as insecure and that Java no longer supports. */
     private static final Set<String> INSECURE = Set.of("TLS_RSA_WITH_RC4_128_SHA", "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
             "TLS_RSA_WITH_AES_128_CBC_SHA", "TLS_RSA_WITH_AES_256_CBC_SHA", "TLS_RSA_WITH_AES_128_CBC_SHA256",
             "TLS_RSA_WITH_AES_128_GCM_SHA256", "TLS_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_RC4_128_SHA",
@@ -38,10 +38,10 @@ public record TlsRules(List<String> protocols, List<String> ciphers) {
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256");
 
     /**
-     * From the values of etcd's flags.
+     * Parses the values of etcd's flags.
      *
-     * @param maxVersion empty: the newest
-     * @param suites separated by commas; empty: the usual ones
+     * @param maxVersion empty for the newest
+     * @param suites comma-separated; empty for the defaults
      */
     static TlsRules of(String minVersion, String maxVersion, String suites) {
         checkVersion(minVersion);

@@ -10,21 +10,22 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.value.GoDuration;
 
 /**
- * A line of the table.
+ * A row of the flag table.
  *
- * @param section the heading under which it stands in the help
- * @param name without dashes
- * @param type what the help calls its value; {@code bool} for switches
- * @param byDefault the value if none is given; empty: none, or the type's zero
- * @param taken {@code used}; {@code any}, or the harmless values, {@code -} for the default alone; {@code as NAME} for another name of a flag
- * @param text what it does, or why nothing has to be done
+ * @param section its heading in the help
+ * @param name the name without dashes
+ * @param type the type of its value, as the help shows it
+ * @param byDefault the default; empty for none, or for the zero value
+ * @param taken {@code used} if the flag has an effect; {@code any} if all values are ignored; the supported values, or
+ *         {@code -} for only the default; or {@code as NAME} for an alias
+ * @param text the description, or the reason why the flag has no effect
  */
 public record Flag(String section, String name, String type, String byDefault, String taken, String text) {
     private static final Set<String> LISTS = Set.of("strings", "stringArray", "mapStringString",
             "colonSeparatedMultimapStringString", "namedCertKey");
     private static final String ALIAS = "as ";
 
-    /** Whether something reads it. */
+    /** Whether the flag has an effect. */
     public boolean isUsed() { return taken.equals("used"); }
 
     /** Whether the flag belongs to an earlier upstream version; such flags are accepted but not listed in the help. */
@@ -34,12 +35,12 @@ public record Flag(String section, String name, String type, String byDefault, S
 
     boolean isSwitch() { return type.equals("bool"); }
 
-    /** Whether each time that it is given adds values; of others the last time counts. */
+    /** Whether repeating the flag adds values. For other flags the last value wins. */
     public boolean isList() {
         return LISTS.contains(type);
     }
 
-    /** The name of the flag that this is another name of; its own name if it is none. */
+    /** Returns the name of the flag that this is an alias of, or else its own name. */
     public String target() {
         return taken.startsWith(ALIAS) ? taken.substring(ALIAS.length()) : name;
     }
@@ -78,14 +79,14 @@ public record Flag(String section, String name, String type, String byDefault, S
                 .filter(part -> !part.isEmpty());
     }
 
-    /** Whether this value changes nothing. */
+    /** Whether a flag without effect accepts this value. */
     boolean isHarmless(String value) {
         String plain = plain(value);
         return taken.equals("any") || plain.isEmpty() || plain.equals(plain(byDefault))
                 || List.of(taken.split(",")).containsAll(List.of(plain.split(",")));
     }
 
-    /** Equal texts for equal values. */
+    /** Returns a canonical form of a value. */
     private String plain(String value) {
         return switch (type) {
             case "bool" -> Boolean.toString(truth(value));
@@ -100,7 +101,7 @@ public record Flag(String section, String name, String type, String byDefault, S
         };
     }
 
-    /** Values as Go's programs write them. */
+    /** Formats values as Go's flag library does. */
     String shown(List<String> values) {
         String text = String.join(",", values.stream().map(Flag::withoutBrackets).toList());
         return switch (type) {
@@ -115,7 +116,7 @@ public record Flag(String section, String name, String type, String byDefault, S
         return value.startsWith("[") && value.endsWith("]") ? value.substring(1, value.length() - 1) : value;
     }
 
-    /** How it begins its line of the help. */
+    /** Returns the name and type, which begin the flag's line in the help. */
     String usage() {
         return (name.length() == 1 ? "  -" + name + ", --" : "      --") + name + (isSwitch() ? "" : " " + type);
     }

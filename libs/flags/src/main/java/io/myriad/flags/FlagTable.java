@@ -16,18 +16,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags of a program, from the table {@code flags.txt} beside the class that reads them: those that something reads, those whose value changes nothing, and those of which only some values
- * are harmless. Others are refused with the reason.
+ * The flags of a program, from a table {@code flags.txt}. Some flags have an effect, some are ignored, and some accept
+ * only the values that describe the program's fixed behavior; other values are rejected with the reason.
  *
- * <p>
- * A line is {@code name | type | default | what is taken | description}, as {@link Flag} has it; one that begins with {@code "= "} is a heading. Flags under {@value #FORMER} are not in the
- * help.
+ * <p>A row is {@code name | type | default | accepted values | description}; see {@link Flag}. A line that begins with
+ * {@code "= "} is a heading. The help omits the flags under {@value #FORMER}.
  */
 public final class FlagTable {
     private static final String FILE = "flags.txt";
     static final String FORMER = "Flags of earlier versions";
     private static final int TEXT_COLUMN = 58;
-    /** User and password in a URL that has lost its flag. */
+    /** Matches the credentials in a URL that was passed as a stray argument, so that errors can mask them. */
     private static final Pattern USER_INFO = Pattern.compile("://\\S*@");
 
     private final String program;
@@ -41,10 +40,10 @@ public final class FlagTable {
     }
 
     /**
-     * Reads the table beside a class.
+     * Reads the table in the package of a class.
      *
-     * @param program what the help calls the program
-     * @param purpose a sentence for the help
+     * @param program the program's name in the help and in errors
+     * @param purpose the first sentence of the help
      */
     public static FlagTable of(Class<?> reader, String program, String purpose) {
         try (InputStream in = reader.getResourceAsStream(FILE)) {
@@ -71,7 +70,6 @@ public final class FlagTable {
         return flags;
     }
 
-    /** What the program is called. */
     public String program() {
         return program;
     }
@@ -82,9 +80,10 @@ public final class FlagTable {
     }
 
     /**
-     * Reads a command line, as Go's programs do: {@code --name=value}, {@code --name value}, and {@code --name} for a switch; one dash does as well.
+     * Parses a command line as Go's programs do: {@code --name=value}, {@code --name value}, and {@code --name} for a
+     * boolean; one dash works too.
      *
-     * @throws InvalidFlagException for unknown flags, for those that lack their value, and for values that would have to change something that cannot be changed
+     * @throws InvalidFlagException for unknown flags, missing values and unsupported values
      */
     public Flags parse(String... arguments) {
         Map<String, List<String>> given = new HashMap<>();
@@ -126,7 +125,7 @@ public final class FlagTable {
         return new Flags(flags, given);
     }
 
-    /** The flag of an argument, under whatever name; null: there is none. */
+    /** Returns the flag that an argument names, resolving aliases; null if there is none. */
     private @Nullable Flag find(String written) {
         int dashes = written.startsWith("--") ? 2 : 1;
         Flag flag = written.startsWith("-") ? flags.get(written.substring(dashes).replace('_', '-')) : null;
@@ -145,9 +144,7 @@ public final class FlagTable {
         values.add(value);
     }
 
-    /**
-     * What the environment says, as flags that belong before those that were given: {@code PREFIX_NAME_IN_CAPITALS}. Empty variables say nothing.
-     */
+    /** Converts the variables {@code PREFIX_NAME_IN_CAPITALS} to arguments. Empty variables are ignored. */
     public List<String> variables(String prefix, Map<String, String> environment) {
         List<String> arguments = new ArrayList<>();
         for (String name : flags.keySet()) {
@@ -159,7 +156,7 @@ public final class FlagTable {
         return arguments;
     }
 
-    /** The help: every flag with what it does, or why it does nothing. */
+    /** Returns the output of {@code --help}. */
     public String usage() {
         StringBuilder help = new StringBuilder(purpose).append("\n\nUsage:\n  ").append(program).append(" [flags]\n");
         String section = "";

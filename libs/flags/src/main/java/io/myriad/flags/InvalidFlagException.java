@@ -1,6 +1,6 @@
 package io.myriad.flags;
 
-/** A flag or value that cannot be used; the message names it and fits one line. */
+/** An unknown flag or invalid value. The message is one line that names the flag. */
 public final class InvalidFlagException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public final class InvalidFlagException extends IllegalArgumentException {
         super(message);
     }
 
-    /** The usual message. */
+    /** Returns an exception that names the flag, the invalid value and the expected form. */
     public static InvalidFlagException expecting(String flag, String value, String expected) {
         return new InvalidFlagException(
                 "invalid value \"" + value + "\" for " + flag + ": " + expected + " is expected");

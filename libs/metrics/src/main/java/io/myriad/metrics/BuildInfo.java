@@ -8,16 +8,16 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * What was built, as every component tells it in a metric and the API server in {@code /version}.
+ * The build information in {@code kubernetes_build_info} and in the API server's {@code /version}.
  *
- * @param commit the commit, or empty when it is not known
- * @param dirty whether files had been changed since
- * @param date when it was built
- * @param compiler what it runs on
- * @param platform system and processor, by Go's names, which clients know
+ * @param commit the Git commit, or empty if it is unknown
+ * @param dirty whether the work tree had uncommitted changes
+ * @param date the time of the build
+ * @param compiler the Java version
+ * @param platform the operating system and architecture, by Go's names
  */
 public record BuildInfo(String commit, boolean dirty, String date, String compiler, String platform) {
-    /** The version of Kubernetes that is served, as clients see it. */
+    /** The Kubernetes version that is reported to clients. */
     public static final String VERSION = "v1.37.2";
     public static final String MAJOR = "1";
     public static final String MINOR = "37";
@@ -59,12 +59,12 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
                 };
     }
 
-    /** Upstream's word for {@link #dirty}. */
+    /** Returns upstream's {@code gitTreeState}. */
     public String treeState() {
         return dirty ? "dirty" : "clean";
     }
 
-    /** Adds it in Prometheus' text format, as upstream's components have it. */
+    /** Appends the metric {@code kubernetes_build_info} in Prometheus' text format. */
     void write(StringBuilder out) {
         out.append(MetricCatalog.header("kubernetes_build_info"));
         out.append("kubernetes_build_info{build_date=\"").append(date)

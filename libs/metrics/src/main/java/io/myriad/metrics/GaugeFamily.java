@@ -7,16 +7,16 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 
 /**
- * Gauges of one name whose labels come and go. Thread-safe.
+ * Gauges of one name whose set of label values changes. Thread-safe.
  *
- * <p>A gauge stays registered when its value changes. {@link MultiGauge} alone would replace it, and a scrape at that moment
- * misses the gauge, or finds it twice and fails as a whole.
+ * <p>A gauge stays registered when its value changes. {@link MultiGauge} alone would replace it, and a concurrent
+ * scrape would miss the gauge, or find it twice and fail.
  */
 public final class GaugeFamily {
     private final MultiGauge gauges;
     private volatile Map<Tags, Number> values = Map.of();
 
-    /** A family without gauges; there may be only one of a name in a registry. */
+    /** Creates an empty family. A registry can have only one family of a name. */
     public GaugeFamily(MeterRegistry registry, String name) {
         this.gauges = MultiGauge.builder(name).register(registry);
     }

@@ -5,9 +5,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** What a component's health checks said when they were asked: the page {@code /metrics/slis}. Thread-safe. */
+/** The results of a component's health checks, as served at {@code /metrics/slis}. Thread-safe. */
 public final class HealthMetrics implements Supplier<String> {
-    /** Where the page is. */
     public static final String PATH = "/metrics/slis";
 
     private static final class Results {
@@ -16,11 +15,11 @@ public final class HealthMetrics implements Supplier<String> {
         private volatile boolean good;
     }
 
-    /** By the labels of the check. */
+    /** Keyed by the metric labels of the check. */
     private final Map<String, Results> checks = new ConcurrentSkipListMap<>();
 
     /**
-     * A check was asked.
+     * Records the result of a check.
      *
      * @param endpoint such as {@code readyz}
      */

@@ -15,8 +15,8 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of all services, read from the table {@code metrics.txt}. A table is used instead of descriptions in the code
- * because a meter with labels is registered only when it is first used, and the reference must list it anyway.
+ * The metrics of all services, read from the table {@code metrics.txt}. A table is used instead of descriptions in the
+ * code because a meter with labels is registered only when it is first used, and the reference must list it anyway.
  */
 public final class MetricCatalog {
     /**

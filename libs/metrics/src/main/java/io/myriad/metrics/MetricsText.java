@@ -6,30 +6,29 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The response to {@code /metrics}: the metrics of a registry, with bounds and quantiles written as Go writes numbers
- * (rules compare them as text), and what all of upstream's components have: process metrics, and what was built.
- * Thread-safe.
+ * The response to {@code /metrics}: the metrics of a registry, followed by the process metrics and build information of
+ * upstream's components. Bucket bounds and quantiles are formatted as in Go, because Prometheus rules compare them as
+ * text. Thread-safe.
  *
- * @param scrape
- *            the registry's text in Prometheus' format
+ * @param scrape returns the registry's content in Prometheus' text format
  */
 public record MetricsText(Supplier<String> scrape) implements Supplier<String> {
-    /** Its media type. */
+    /** The media type of the response. */
     public static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    /** The end of the labels {@code le} and {@code quantile}, which have numbers. */
+    /** The common suffix of the labels {@code le} and {@code quantile}. */
     private static final String BOUND = "le=\"";
     private static final String QUANTILE_BEGINNING = "quanti";
-    /** Stands for a bound of 0, which upstream has and the registry does not take. */
+    /** Represents a bucket bound of 0, which upstream has and Micrometer rejects. */
     public static final double ZERO_BOUND = 1e-9;
 
     /**
-     * Ends the name of a counter in the registry if a gauge has the same name without a suffix, which the registry takes for the
-     * same metric.
+     * A temporary suffix for a counter whose name without {@code _total} is that of a gauge, since the registry would
+     * treat them as one metric.
      */
     public static final String COUNTED = "_counted";
 
-    /** Go writes numbers from a million on with an exponent, and those below 0.0001. */
+    /** Go formats numbers of at least a million, and those below 0.0001, with an exponent. */
     private static final int LARGE_EXPONENT = 6;
     private static final int SMALL_EXPONENT = -4;
     private static final BuildInfo BUILT = BuildInfo.read();
@@ -44,7 +43,7 @@ public record MetricsText(Supplier<String> scrape) implements Supplier<String> {
         return text.toString();
     }
 
-    /** Looks for the few places itself: a regular expression takes ten times as long for megabytes of text. */
+    /** Reformats bounds and quantiles. A regular expression would take ten times as long for megabytes of text. */
     private static StringBuilder withGoNumbers(String text) {
         Map<String, String> written = new HashMap<>();
         StringBuilder result = new StringBuilder(text.length() + 4096);

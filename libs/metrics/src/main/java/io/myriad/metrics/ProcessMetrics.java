@@ -8,25 +8,20 @@ import java.nio.file.Path;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 /**
- * Process metrics from the operating system. A value that is not available is -1 and is not written.
+ * Process metrics from the operating system. An unavailable value is -1 and is not written.
  *
- * @param cpuSeconds
- *            processor time used, user and system
- * @param residentBytes
- *            memory in use
- * @param virtualBytes
- *            address space reserved
- * @param openFiles
- *            file descriptors in use
- * @param filesMax
- *            how many it may have
+ * @param cpuSeconds user and system CPU time
+ * @param residentBytes resident memory
+ * @param virtualBytes reserved address space
+ * @param openFiles open file descriptors
+ * @param filesMax the limit on file descriptors
  */
 public record ProcessMetrics(double cpuSeconds, long residentBytes, long virtualBytes, long openFiles, long filesMax) {
     private static final Path MEMORY = Path.of("/proc/self/status");
     private static final double NANOS = 1e9;
     private static final long KIBIBYTE = 1024;
 
-    /** Asks the operating system. */
+    /** Reads the current values. */
     public static ProcessMetrics read() {
         double cpu = -1;
         long open = -1;
@@ -51,7 +46,7 @@ public record ProcessMetrics(double cpuSeconds, long residentBytes, long virtual
                 .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBIBYTE).orElse(-1L);
     }
 
-    /** Adds what is known in Prometheus' text format, under the names that all upstream components have. */
+    /** Appends the available values in Prometheus' text format, under upstream's names. */
     public void write(StringBuilder out) {
         sample(out, "process_cpu_seconds_total",
                 cpuSeconds < 0 ? "" : Double.toString(cpuSeconds));

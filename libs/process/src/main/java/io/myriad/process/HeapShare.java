@@ -8,21 +8,23 @@ package io.myriad.process;
  * gets less of it.
  */
 public enum HeapShare {
-    /** The store's keys, and the values that it keeps beside them. */
+    /** The store's key index and cached values. */
     STORE_STATE(50, 9),
-    /** What was written to the store since its last checkpoint: it cannot be let go before the next. */
+    /** Writes to the store since its last checkpoint, which must stay in memory until the next one. */
     STORE_UNSAVED(20, 7),
-    /** The API server's objects, of all resources. */
+    /** The objects in the API server's watch caches. */
     API_OBJECTS(45, 30),
-    /** Objects that were replaced or deleted, for watches that are behind. */
+    /** Replaced and deleted objects in the event history of the watch caches. */
     API_HISTORY(10, 7),
-    /** Changes that wait while the API server reads its objects from the store. */
+    /** Events that are buffered while a watch cache is being initialized. */
     API_LOADING(5, 3),
-    /** Bodies of requests to the API server that are still arriving. */
+    /** Request bodies that the API server is still receiving. */
     API_BODIES(10, 6),
-    /** What the API server makes of these bodies: several times as much, for a moment. */
+    /** Decoded request bodies, which briefly take several times their encoded size. */
     API_REQUESTS(12, 8),
-    /** What controllers, scheduler and nodes keep of the objects. It has no bound of its own, as it follows from the objects. */
+    /**
+     * The informer caches of controllers, scheduler and nodes. Not enforced, since their size follows from the objects.
+     */
     INFORMERS(70, 12);
 
     private static final long PERCENT = 100;
@@ -36,12 +38,12 @@ public enum HeapShare {
         this.togetherPercent = togetherPercent;
     }
 
-    /** Says that all services run in this process. To be called before any of them is made. */
+    /** Switches to the shares for a process with all services. Must be called before any service is created. */
     public static void shareAmongServices() {
         together = true;
     }
 
-    /** How much of this process's heap it is. */
+    /** Returns the size of this share in this process. */
     public long bytes() {
         return of(Runtime.getRuntime().maxMemory(), together);
     }
@@ -50,7 +52,7 @@ public enum HeapShare {
         return heapBytes / PERCENT * (shared ? togetherPercent : alonePercent);
     }
 
-    /** Its name in metrics. */
+    /** Returns the value of the metric label {@code share}. */
     public String label() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }

@@ -3,11 +3,11 @@ package io.myriad.process;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
 
-/** What services say about their log messages. */
+/** Markers for the log messages of services. */
 public final class LogMarkers {
     /**
-     * Thousands of such messages may come at once, as after a restart: the log has a few of them, and how many were left
-     * out.
+     * Marks a message that can occur thousands of times at once, for example after a restart. Such messages are
+     * rate-limited.
      */
     public static final Marker MAY_FLOOD = MarkerFactory.getMarker("may-flood");
 

@@ -16,8 +16,8 @@ import io.myriad.starter.jvm.HeapSizer;
 
 /**
  * Runs a {@link MyriadService} as a process. In addition to {@link SpringApplication#run} it behaves as upstream's
- * programs do: it answers {@code --help} and {@code --version}, reports invalid input in one line, and exits with 1 when
- * the service stops by itself.
+ * programs do: it answers {@code --help} and {@code --version}, reports invalid input in one line, and exits with 1
+ * when the service stops by itself.
  */
 public final class ServiceApplication {
     private ServiceApplication() {}

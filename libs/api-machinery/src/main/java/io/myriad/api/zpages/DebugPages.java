@@ -29,17 +29,16 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Timestamps;
 
 /**
- * What a component says about itself at {@code /statusz} and {@code /flagz}: text for people, and documents for clients
- * that accept a kind by name, as {@code application/json;as=Statusz;v=v1beta1;g=config.k8s.io}.
+ * The pages {@code /statusz} and {@code /flagz} of a component: plain text, or a structured document for clients that
+ * accept its kind, as in {@code application/json;as=Statusz;v=v1beta1;g=config.k8s.io}.
  */
 public final class DebugPages {
-    /** Where the pages are. */
     public static final List<String> PATHS = List.of("/flagz", "/statusz");
 
     private static final String GROUP = "config.k8s.io";
     private static final Set<String> VERSIONS = Set.of("v1beta1", "v1alpha1");
     private static final String DEPRECATED = "v1alpha1";
-    /** Upstream picks one of several for each answer, to keep programs from reading the text. */
+    /** The separator in plain text. Upstream picks a random one for each response, to discourage parsing. */
     private static final String DELIMITER = ": ";
     private static final String HEAD = """
 
@@ -48,7 +47,7 @@ public final class DebugPages {
             """;
     private static final DateTimeFormatter STARTED = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss zzz yyyy",
             Locale.ROOT);
-    /** Discovery and the documents of the API are no debugging aids. */
+    /** The paths of discovery and OpenAPI, which {@code /statusz} does not list. */
     private static final Set<String> FOR_CLIENTS = Set.of("/", "/api", "/apis", "/openid", "/openapi", "/.well-known");
 
     private enum Form {
@@ -68,10 +67,10 @@ public final class DebugPages {
     }
 
     /**
-     * An answer.
+     * A response.
      *
      * @param type its media type
-     * @param warning the header {@code Warning}, or empty
+     * @param warning the {@code Warning} header, or empty
      */
     public record Page(String type, String text, String warning) {}
 
@@ -96,7 +95,7 @@ public final class DebugPages {
         this.paths = paths;
     }
 
-    /** The pages of this process; see the constructor. */
+    /** Returns the pages for this process. */
     public static DebugPages ofProcess(String component, Supplier<Map<String, String>> flags,
             Supplier<? extends Collection<String>> paths) {
         return new DebugPages(component, Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime()),
@@ -104,10 +103,10 @@ public final class DebugPages {
     }
 
     /**
-     * The page at one of {@link #PATHS}.
+     * Returns the page at one of {@link #PATHS}.
      *
-     * @param accept the header of this name, or empty
-     * @throws StatusException 406 when nothing that is accepted can be made
+     * @param accept the {@code Accept} header, or empty
+     * @throws StatusException 406 if no accepted media type is supported
      */
     public Page find(String path, String accept) {
         boolean status = path.equals("/statusz");
@@ -182,7 +181,7 @@ public final class DebugPages {
         return Math.max(0, Duration.between(started, clock.instant()).toSeconds());
     }
 
-    /** The field is about what the program is written in. */
+    /** Returns the value of {@code goVersion}, which here is the Java version. */
     private static String language() {
         return "java" + Runtime.version().feature();
     }

@@ -17,11 +17,10 @@ import io.myriad.starter.flags.ServiceLinks;
 /**
  * The defaults of the management server that depend on other properties.
  *
- * <p>
- * The APIs of a service have Netty servers of their own, so Spring Boot's web server is the management server, and
+ * <p> The APIs of a service have Netty servers of their own, so Spring Boot's web server is the management server, and
  * {@code server.port} follows {@code management.server.port}. Spring Boot requires a second server for
- * {@code management.server.address} and {@code management.server.ssl}; the first one then serves nothing, on a free port
- * of the loopback interface.
+ * {@code management.server.address} and {@code management.server.ssl}; the first one then serves nothing, on a free
+ * port of the loopback interface.
  */
 public final class ManagementDefaults {
     private static final String LOOPBACK = "127.0.0.1";

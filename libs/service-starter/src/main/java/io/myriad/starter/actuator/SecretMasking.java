@@ -6,8 +6,8 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
 /**
- * Masks values in the endpoints {@code env} and {@code configprops}. Only the settings of the service and of Spring Boot
- * are shown, since any other variable or system property may be a secret; credentials among them are masked too.
+ * Masks values in the endpoints {@code env} and {@code configprops}. Only the settings of the service and of Spring
+ * Boot are shown, since any other variable or system property may be a secret; credentials among them are masked too.
  */
 final class SecretMasking implements SanitizingFunction {
     private static final Pattern SETTING = Pattern

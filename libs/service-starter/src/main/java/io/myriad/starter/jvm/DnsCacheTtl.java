@@ -9,13 +9,13 @@ import java.security.Security;
 public final class DnsCacheTtl {
     private static final String FOUND = "networkaddress.cache.ttl";
     private static final String UNKNOWN = "networkaddress.cache.negative.ttl";
-    /** What the JDK's own settings say of unknown names. */
+    /** The JDK's default time to live for failed lookups. */
     private static final String JDK_UNKNOWN_SECONDS = "10";
     private static final String SECONDS = "1";
 
     private DnsCacheTtl() {}
 
-    /** Shortens it. The JVM reads the settings once, with the first name that it looks up. */
+    /** Sets the times to live. Must be called before the first lookup, when the JVM reads them. */
     public static void shorten() {
         if (Security.getProperty(FOUND) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(FOUND, SECONDS);

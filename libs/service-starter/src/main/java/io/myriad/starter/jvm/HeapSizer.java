@@ -12,36 +12,44 @@ import com.sun.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the heap near the size of what is live, by setting {@code SoftMaxHeapSize} while the process runs.
+ * Keeps the heap close to the size of the live objects, by setting {@code SoftMaxHeapSize} at run time.
  *
- * <p>
- * The collector itself uses all of {@code -Xmx} before it collects, since it cannot know that others want the memory. The size
- * follows the live objects, and the allocation rate: collections have the same distance in time under any load. The collector exceeds
- * it when it must, so a size that is too small costs processor time, but never fails an allocation.
+ * <p>By itself, ZGC uses all of {@code -Xmx} before it collects. The soft limit follows the live set and the allocation
+ * rate, so that the interval between collections is the same under any load. The collector exceeds it when necessary: a
+ * limit that is too low costs CPU time, but never fails an allocation.
  */
 public final class HeapSizer implements Runnable {
-    /** When the rate rises, one collection follows another until the size does too. */
+    /**
+     * The sampling interval. It is short because collections run back to back until the limit follows a rising
+     * allocation rate.
+     */
     private static final long INTERVAL_MILLIS = 250;
     private static final long MIN_BYTES = 96L << 20;
-    /** Room for old objects that have died since the last collection of all. */
+    /** Headroom for old objects that have become garbage since the last major collection. */
     private static final double LIVE_FACTOR = 1.2;
-    /** How long the room for new objects lasts at least. */
+    /** The minimum number of seconds of allocation that the headroom covers. */
     private static final double ALLOCATION_SECONDS = 4;
     /**
-     * How long it lasts where that takes no more than a share of what is live. At rest most objects last for the ten seconds
-     * between two renewals of a Lease: collected more often, they are copied, and then die among the old ones.
+     * The seconds of allocation that the headroom covers if that takes only a fraction of the live set. In an idle
+     * cluster most objects live for the ten seconds between two Lease renewals; more frequent collections would promote
+     * them.
      */
     private static final double REST_SECONDS = 15;
     private static final double REST_SHARE = 0.5;
-    /** Over what time the rate is averaged: within an interval it can be several times as high, even at rest. */
+    /** The period over which the allocation rate is averaged; within one interval it can be several times as high. */
     private static final double AVERAGE_SECONDS = 2;
-    /** How long a higher rate counts: 5 % of it are left after a quarter of a minute. */
+    /** The time constant with which a peak of the allocation rate decays: 5 % remain after 15 seconds. */
     private static final double RATE_SECONDS = 5;
-    /** A peak is over when the rate has fallen to this share of what it was at the last collection of all objects. */
+    /**
+     * A peak is over when the allocation rate has fallen to this fraction of its value at the last major collection.
+     */
     private static final double PEAK_END = 0.25;
-    /** Nor is it before the process uses less than this share of the processors: a collection would slow it down. */
+    /**
+     * A peak is not over while the process uses more than this fraction of the CPUs, since a collection would slow it
+     * down.
+     */
     private static final double PEAK_END_LOAD = 0.5;
-    /** Smaller changes aren't worth a new size. */
+    /** The smallest relative change for which the limit is updated. */
     private static final double STEP = 0.05;
 
     private final HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
@@ -56,7 +64,7 @@ public final class HeapSizer implements Runnable {
         this.minors = minors;
     }
 
-    /** Begins, if the process's collector is one that adapts: ZGC. To be called once in a process. */
+    /** Starts adjusting the limit if the process uses ZGC. Must be called only once. */
     public static void start() {
         GarbageCollectorMXBean majors = collector("ZGC Major Cycles");
         GarbageCollectorMXBean minors = collector("ZGC Minor Cycles");
@@ -108,8 +116,8 @@ public final class HeapSizer implements Runnable {
     }
 
     /**
-     * Whether what was live at the last collection of all objects says little about now. At rest the next one may be half an hour
-     * away, and until then the heap would be as large as at the peak.
+     * Whether the live set of the last major collection is outdated. In an idle process the next one may be half an
+     * hour away, and the heap would stay as large as at the peak until then.
      */
     static boolean isAfterPeak(double rateAtMajor, double bytesPerSecond, double processorLoad) {
         return bytesPerSecond < rateAtMajor * PEAK_END && processorLoad < PEAK_END_LOAD;
@@ -122,8 +130,8 @@ public final class HeapSizer implements Runnable {
     }
 
     /**
-     * What the last collection of all objects has left, or the last one of young objects if that is less: the first takes
-     * seconds, and also leaves what was allocated meanwhile.
+     * Returns the heap usage after the last major collection, or after the last minor one if that is lower: a major
+     * collection takes seconds, and its result includes concurrent allocations.
      */
     private long liveBytes() {
         return Stream.of(majors, minors).map(GarbageCollectorMXBean::getLastGcInfo).filter(Objects::nonNull)

@@ -40,7 +40,10 @@ public final class LogRateLimiter extends TurboFilter {
             this.startNanos = startNanos;
         }
 
-        /** How many lines the last window left out when this line begins a new one; 0: one more; -1: too many. */
+        /**
+         * Counts a message. Returns -1 to suppress it, or else the number suppressed in the window that it ends,
+         * usually 0.
+         */
         synchronized int line(long now) {
             if (now - startNanos < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS)) {
                 return ++lines > LINES ? -1 : 0;

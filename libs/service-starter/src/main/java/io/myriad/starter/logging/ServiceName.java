@@ -2,7 +2,10 @@ package io.myriad.starter.logging;
 
 import java.util.Map;
 
-/** The service that a log line belongs to: by the logger's package, or else by the service that started the thread. */
+/**
+ * Determines the service that a log event belongs to: by the logger's package, or else by the service that started the
+ * thread.
+ */
 public final class ServiceName {
     private static final String NONE = "-";
     private static final Map<String, String> BY_PACKAGE = Map.of("store", "store", "apiserver", "apiserver",
