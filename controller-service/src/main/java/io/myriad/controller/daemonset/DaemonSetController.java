@@ -36,11 +36,11 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.StatusBatchDelays;
 import io.myriad.controller.pods.DeletionExpectations;
 import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
+import io.myriad.controller.pods.StatusBatchDelays;
 
 /** Reconciles DaemonSets: creates and deletes their pods on nodes, and updates their status. */
 public final class DaemonSetController implements LoopController {
@@ -115,7 +115,8 @@ public final class DaemonSetController implements LoopController {
         private void wake(@Nullable Node before, @Nullable Node now) {
             placements.forEach((key, placement) -> {
                 if ((before != null && placement.shouldRun(before)) != (now != null && placement.shouldRun(now))
-                        || (before != null && placement.shouldContinueRunning(before)) != (now != null && placement.shouldContinueRunning(now))) {
+                        || (before != null && placement.shouldContinueRunning(before)) != (now != null
+                                && placement.shouldContinueRunning(now))) {
                     count(key);
                 }
             });

@@ -28,8 +28,8 @@ import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.CachedObject;
-import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.ClusterInformers;
+import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.pods.Ownership;
 
 /** Manages the ControllerRevisions of the workloads of one kind. */

@@ -28,7 +28,8 @@ record FinishedPodAccounting(List<Pod> release, boolean complete, Map<String, In
      *
      * @param ending whether the Job is being deleted, in which case finalizers are removed from pods in any state
      */
-    static FinishedPodAccounting into(JobStatus status, JobSpec spec, JobPods pods, JobProgress tally, @Nullable Outcome outcome,
+    static FinishedPodAccounting into(JobStatus status, JobSpec spec, JobPods pods, JobProgress tally,
+            @Nullable Outcome outcome,
             boolean ending) {
         status.settle(pods::isTracked);
         List<Pod> release = new ArrayList<>();

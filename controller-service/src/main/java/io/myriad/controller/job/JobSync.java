@@ -146,7 +146,8 @@ final class JobSync {
     }
 
     private void count(JobProgress tally, @Nullable Outcome outcome, PodBackoff backoff) {
-        FinishedPodAccounting counting = FinishedPodAccounting.into(status, spec, pods, tally, outcome, job.meta().terminating());
+        FinishedPodAccounting counting = FinishedPodAccounting.into(status, spec, pods, tally, outcome,
+                job.meta().terminating());
         if (outcome != null) {
             status.condition(outcome.decided(), true, outcome.reason(), outcome.message(), now);
         }

@@ -18,14 +18,17 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
  */
 public record ControllerRefClaims<T>(List<T> owned, List<T> adoptable, List<T> released) {
     /** Classifies candidates by the owner's selector. */
-    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata) {
+    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates,
+            Function<T, ObjectMeta> metadata) {
         return of(owner, candidates, metadata, any -> true);
     }
 
     /** Classifies candidates by the owner's selector and an additional filter. */
-    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates, Function<T, ObjectMeta> metadata,
+    public static <T> ControllerRefClaims<T> of(CachedObject owner, Collection<T> candidates,
+            Function<T, ObjectMeta> metadata,
             Predicate<T> suitable) {
-        ControllerRefClaims<T> claims = new ControllerRefClaims<>(new ArrayList<>(candidates.size()), new ArrayList<>(), new ArrayList<>());
+        ControllerRefClaims<T> claims = new ControllerRefClaims<>(new ArrayList<>(candidates.size()), new ArrayList<>(),
+                new ArrayList<>());
         boolean ownerLives = !owner.meta().terminating();
         for (T candidate : candidates) {
             ObjectMeta meta = metadata.apply(candidate);

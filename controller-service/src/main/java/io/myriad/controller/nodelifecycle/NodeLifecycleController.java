@@ -1,6 +1,5 @@
 package io.myriad.controller.nodelifecycle;
 
-import io.myriad.control.client.ApiClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.value.Timestamps;
+import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;

@@ -40,7 +40,8 @@ final class AutoscalerSync {
     private static final int UPDATES_MAX = 5;
 
     /** The dependencies that all reconciliations share. */
-    record Dependencies(ApiClient client, Discovery discovery, MetricsClient metrics, TargetPods pods, EventRecorder recorder,
+    record Dependencies(ApiClient client, Discovery discovery, MetricsClient metrics, TargetPods pods,
+            EventRecorder recorder,
             AutoscalerOptions options, AutoscalerMetrics counts) {}
 
     /** Aborts a reconciliation whose failure has already been recorded in the status and in events. */

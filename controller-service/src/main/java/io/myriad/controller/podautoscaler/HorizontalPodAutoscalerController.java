@@ -38,7 +38,8 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         this.context = context;
         this.options = options;
         this.autoscalers = context.informers().horizontalPodAutoscalers();
-        this.tools = new AutoscalerSync.Dependencies(context.client(), discovery, new MetricsClient(context.client(), discovery),
+        this.tools = new AutoscalerSync.Dependencies(context.client(), discovery,
+                new MetricsClient(context.client(), discovery),
                 new TargetPods(context.client()), context.recorder("horizontal-pod-autoscaler"), options,
                 new AutoscalerMetrics(context.registry()));
         this.loop = ControlLoop.over(autoscalers, context, workers, this::reconcile);

@@ -11,8 +11,8 @@ import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.loop.ApiErrors;
 import io.myriad.controller.loop.ConsistencyStore;
 import io.myriad.controller.model.CachedObject;
-import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.ClusterInformers;
+import io.myriad.controller.model.ControllerRefClaims;
 import io.myriad.controller.model.Pod;
 
 /** Finds the pods of a workload: adopts those that match its selector, and releases those that no longer do. */

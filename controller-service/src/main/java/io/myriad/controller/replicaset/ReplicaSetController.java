@@ -30,11 +30,11 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.StatusBatchDelays;
 import io.myriad.controller.pods.DeletionExpectations;
 import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
+import io.myriad.controller.pods.StatusBatchDelays;
 
 /**
  * Maintains the number of pods of ReplicaSets, or of ReplicationControllers, and updates their status.
@@ -43,7 +43,7 @@ import io.myriad.controller.pods.PodWriter;
  * are not counted.
  */
 public final class ReplicaSetController implements LoopController {
-    /** The two kinds that share this implementation. */
+    /** The two kinds that this controller handles: ReplicaSet and ReplicationController. */
     public enum Variant {
         REPLICA_SET(Resources.REPLICA_SETS, "ReplicaSet", "replicaset-controller"),
         REPLICATION_CONTROLLER(Resources.REPLICATION_CONTROLLERS, "ReplicationController", "replication-controller");

@@ -38,11 +38,11 @@ import io.myriad.controller.model.CachedClaim;
 import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
-import io.myriad.controller.pods.StatusBatchDelays;
 import io.myriad.controller.pods.DeletionExpectations;
 import io.myriad.controller.pods.OwnerEnqueuer;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
+import io.myriad.controller.pods.StatusBatchDelays;
 
 /** Maintains the pods of StatefulSets with their claims, and updates their status. */
 public final class StatefulSetController implements LoopController {
@@ -230,7 +230,8 @@ public final class StatefulSetController implements LoopController {
             ReplicaTemplate.identify(metadata.putObject("labels"), name, set.ordinal(pod));
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, pods, context.client().patch(
                     ApiPath.of(Resources.PODS).in(key.namespace()).named(name), PatchType.STRATEGIC, patch)));
-            recorder.record(Event.normal(owner, "SuccessfulUpdate", new StatefulSetEventMessages().done("Update", owner, name)));
+            recorder.record(Event.normal(owner, "SuccessfulUpdate",
+                    new StatefulSetEventMessages().done("Update", owner, name)));
         }
     }
 

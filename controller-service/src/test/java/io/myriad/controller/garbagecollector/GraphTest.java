@@ -60,11 +60,13 @@ class GraphTest {
         graph.put(item("p", ref("o", true)));
         graph.put(item("q", ref("o", true)));
         graph.put(item("r", ref("o", true)));
-        assertThat(graph.put(with(item("o"), true, true, false))).contains(new AttemptToDelete("p"), new AttemptToDelete("q"),
+        assertThat(graph.put(with(item("o"), true, true, false))).contains(new AttemptToDelete("p"),
+                new AttemptToDelete("q"),
                 new AttemptToDelete("r"), new AttemptToDelete("o"));
         assertThat(graph.remove("p")).contains(new AttemptToDelete("o"));
         assertThat(graph.put(item("q"))).as("no owner any more").contains(new AttemptToDelete("o"));
-        assertThat(graph.put(item("r", ref("o", false)))).as("not blocking any more").contains(new AttemptToDelete("o"));
+        assertThat(graph.put(item("r", ref("o", false)))).as("not blocking any more")
+                .contains(new AttemptToDelete("o"));
     }
 
     @Test
@@ -103,7 +105,8 @@ class GraphTest {
         graph.put(item("lost", ref("never", true)));
         graph.put(with(item("waiting"), true, true, false));
         graph.put(with(item("orphaning"), true, false, true));
-        assertThat(graph.pendingWork()).containsExactlyInAnyOrder(new AttemptToDelete("lost"), new AttemptToDelete("waiting"),
+        assertThat(graph.pendingWork()).containsExactlyInAnyOrder(new AttemptToDelete("lost"),
+                new AttemptToDelete("waiting"),
                 new AttemptToOrphan("orphaning"));
     }
 
@@ -122,7 +125,8 @@ class GraphTest {
     @Test
     void anAbsentOwnerIsAbsentOnlyAsItWasLookedFor() {
         AbsentOwners absent = new AbsentOwners(100);
-        GraphNode inWrongNamespace = new GraphNode(CONFIG_MAPS, "elsewhere", "p", "p", "1", List.of(), false, false, false);
+        GraphNode inWrongNamespace = new GraphNode(CONFIG_MAPS, "elsewhere", "p", "p", "1", List.of(), false, false,
+                false);
         absent.add(ref("o", false), "elsewhere");
         assertThat(absent.contains(inWrongNamespace, ref("o", true))).isTrue();
         assertThat(absent.contains(item("q"), ref("o", false))).as("the owner may be in default").isFalse();

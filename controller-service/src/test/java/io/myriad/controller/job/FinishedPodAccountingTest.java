@@ -68,7 +68,8 @@ class FinishedPodAccountingTest {
         JobSample job = new JobSample("'completions':1000", "",
                 IntStream.range(0, 700).mapToObj(i -> "S").collect(Collectors.joining(" ")));
 
-        FinishedPodAccounting counting = FinishedPodAccounting.into(job.status, job.spec, job.pods, job.tally, null, false);
+        FinishedPodAccounting counting = FinishedPodAccounting.into(job.status, job.spec, job.pods, job.tally, null,
+                false);
 
         assertThat(counting.release()).hasSize(500);
         assertThat(counting.complete()).isFalse();

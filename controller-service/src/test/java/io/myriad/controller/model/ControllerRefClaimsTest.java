@@ -36,7 +36,8 @@ class ControllerRefClaimsTest {
 
     @Test
     void anOwnerThatIsBeingDeletedChangesNothing() {
-        ControllerRefClaims<Pod> claims = ControllerRefClaims.of(owner(",'deletionTimestamp':'2026-01-01T00:00:00Z'"), all, Pod::meta);
+        ControllerRefClaims<Pod> claims = ControllerRefClaims.of(owner(",'deletionTimestamp':'2026-01-01T00:00:00Z'"),
+                all, Pod::meta);
         assertThat(claims.owned()).containsExactly(owned);
         assertThat(claims.adoptable()).isEmpty();
         assertThat(claims.released()).isEmpty();

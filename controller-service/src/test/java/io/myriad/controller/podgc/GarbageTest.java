@@ -24,7 +24,8 @@ class GarbageTest {
                 new PodSample("old").created(10).phase("Failed").build(), new PodSample("running").created(1).build(),
                 new PodSample("older").created(5).phase("Failed").build(), Samples.pod(evicted),
                 new PodSample("alsoOld").created(10).phase("Failed").build());
-        assertThat(Garbage.terminatedAboveThreshold(pods, 2)).extracting(pod -> pod.meta().name()).containsExactly("evicted", "older",
+        assertThat(Garbage.terminatedAboveThreshold(pods, 2)).extracting(pod -> pod.meta().name()).containsExactly(
+                "evicted", "older",
                 "alsoOld");
         assertThat(Garbage.terminatedAboveThreshold(pods, 5)).isEmpty();
         assertThat(Garbage.terminatedAboveThreshold(pods, 0)).as("no limit").isEmpty();

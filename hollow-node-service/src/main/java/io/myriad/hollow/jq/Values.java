@@ -129,7 +129,7 @@ final class Values {
         return found == null ? NullNode.getInstance() : found;
     }
 
-    /** @param bounds an array of two numbers or nulls */
+    /** Slices an array or a string. {@code bounds} holds the start and the end, each a number or null. */
     static JsonNode slice(JsonNode value, JsonNode bounds, Budget budget) {
         if (value.isNull()) {
             return value;

@@ -130,7 +130,9 @@ public final class VolumeState {
     /** Returns the node requirements of a pod's volumes for the plugins that the profile enables. */
     VolumeRequirements needs(Pod pod, Profile profile) {
         VolumeRequirements needs = needs(pod);
-        return needs == VolumeRequirements.NONE || profile.filters().containsAll(PLUGINS) ? needs : needs.without(profile);
+        return needs == VolumeRequirements.NONE || profile.filters().containsAll(PLUGINS)
+                ? needs
+                : needs.without(profile);
     }
 
     /** Returns the node requirements of a pod's volumes. */
@@ -177,7 +179,8 @@ public final class VolumeState {
                 ? null
                 : capacities.values().stream().filter(capacity -> capacity.className().equals(claim.className()))
                         .toList();
-        return new VolumeRequirements.Unbound(spec, free(spec), storageClass.provisions(), storageClass.allowedTopologies(),
+        return new VolumeRequirements.Unbound(spec, free(spec), storageClass.provisions(),
+                storageClass.allowedTopologies(),
                 room,
                 claim.selectedNode());
     }

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Decision;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.ExtensionPoint;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.SchedulingAlgorithm;
 import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.AllocationException;
@@ -69,7 +69,8 @@ public final class SchedulingLoop {
     private long flushMillis;
 
     /** @param algorithms one per profile; only pods with a matching scheduler name are scheduled */
-    public SchedulingLoop(ClusterState cluster, List<ProfileScheduler> algorithms, SchedulingQueue queue, PodWriter writer,
+    public SchedulingLoop(ClusterState cluster, List<ProfileScheduler> algorithms, SchedulingQueue queue,
+            PodWriter writer,
             LoopListener listener) {
         this.cluster = cluster;
         algorithms.forEach(algorithm -> this.algorithms.put(algorithm.profile().schedulerName(), algorithm));
@@ -282,7 +283,8 @@ public final class SchedulingLoop {
 
     private void claimSeen(Input.ClaimSeen seen, long nowMillis) {
         cluster.volumes().setClaim(seen.namespace(), seen.name(), seen.now());
-        queue.onClusterEvent(new ClusterEvent.ClaimChanged(seen.namespace(), seen.name(), seen.before() == null), nowMillis);
+        queue.onClusterEvent(new ClusterEvent.ClaimChanged(seen.namespace(), seen.name(), seen.before() == null),
+                nowMillis);
         for (Pod pod : awaited.of(seen.namespace(), seen.name())) {
             VolumeRequirements volumes = cluster.volumes().needs(pod);
             boolean takenBack = seen.now() != null && seen.before() != null && !seen.now().isBindingComplete()
@@ -313,15 +315,18 @@ public final class SchedulingLoop {
         boolean freed = before != null && (before.allocation() != null || before.extended())
                 && (seen.now() == null || before.allocation() != null && seen.now().allocation() == null);
         if (freed || seen.now() != null && !seen.now().hasStatusOf(seen.before())) {
-            queue.onClusterEvent(new ClusterEvent.DeviceClaimChanged(seen.namespace(), seen.name(), seen.before() == null,
-                    freed), nowMillis);
+            queue.onClusterEvent(
+                    new ClusterEvent.DeviceClaimChanged(seen.namespace(), seen.name(), seen.before() == null,
+                            freed),
+                    nowMillis);
         }
         devices.preparingWith(seen.namespace(), seen.name()).forEach(pod -> whenReady(pod, nowMillis));
     }
 
     private void devicesReported(String kind, @Nullable Object before, @Nullable Object now, long nowMillis) {
         if (now != null) {
-            queue.onClusterEvent(new ClusterEvent.DevicesReported(kind + (before == null ? "Add" : "Update")), nowMillis);
+            queue.onClusterEvent(new ClusterEvent.DevicesReported(kind + (before == null ? "Add" : "Update")),
+                    nowMillis);
         }
     }
 
@@ -436,7 +441,9 @@ public final class SchedulingLoop {
         failures.clearNomination(assumed.uid());
         VolumeRequirements volumes = cluster.volumes().needs(assumed);
         Node target = cluster.node(place.node());
-        VolumeRequirements.Bindings supply = volumes.unbound().isEmpty() || target == null ? null : volumes.supply(target);
+        VolumeRequirements.Bindings supply = volumes.unbound().isEmpty() || target == null
+                ? null
+                : volumes.supply(target);
         if (target != null) {
             devices.reserve(assumed, place.devices(), target);
         }

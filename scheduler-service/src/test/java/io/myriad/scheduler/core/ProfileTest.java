@@ -30,7 +30,8 @@ class ProfileTest {
         Path file = Files.writeString(directory.resolve("profile.yaml"),
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- "
                         + profile);
-        ProfileScheduler algorithm = ProfileScheduler.of(ConfigurationFile.read("--config", file).scheduling().profiles().getFirst(),
+        ProfileScheduler algorithm = ProfileScheduler.of(
+                ConfigurationFile.read("--config", file).scheduling().profiles().getFirst(),
                 cluster,
                 Extenders.NONE, new Random(1));
         return switch (algorithm.algorithm().decide(pod, 0)) {

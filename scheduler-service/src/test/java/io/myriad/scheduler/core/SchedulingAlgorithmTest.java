@@ -54,7 +54,8 @@ class SchedulingAlgorithmTest {
         }
         assertThat(placer.decide(Pods.waiting(template, "p2", 0), 2)).isInstanceOf(Decision.Unschedulable.class);
         cluster.removePod(Pods.waiting(template, "p0", 0).on("n777"));
-        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 3)).isEqualTo(new Decision.Scheduled("n777", 1000, 1));
+        assertThat(placer.decide(Pods.waiting(template, "p2", 0), 3))
+                .isEqualTo(new Decision.Scheduled("n777", 1000, 1));
     }
 
     @Test

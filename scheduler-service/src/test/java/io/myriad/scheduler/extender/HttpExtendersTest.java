@@ -28,13 +28,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.scheduler.config.ExtenderSettings;
-import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Decision;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Nodes;
 import io.myriad.scheduler.core.Profile;
+import io.myriad.scheduler.core.ProfileScheduler;
 import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Pod;
 

@@ -60,7 +60,7 @@ final class Http2ClientHandler extends Http2ConnectionHandler {
     private boolean pinged;
     private String problem = "connection closed";
 
-    @SuppressWarnings("NullAway") // the context is set before anything is sent
+    @SuppressWarnings("NullAway") // the channel context is set before anything is sent
     private Http2ClientHandler(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
             AsciiString authority, NetworkConnection owner) {
         super(decoder, encoder, settings);
