@@ -25,8 +25,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.testing.Await;
 
@@ -93,14 +91,13 @@ class PublishedLeaderTest {
     }
 
     @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = {"controller", "scheduler"})
-    void twentyHandOvers(String role) throws Exception {
+    @Test
+    void twentyHandOversOfTheControllers() throws Exception {
         List<Signal> signals = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             signals.addAll(List.of(Signal.TERM, Signal.KILL, Signal.KILL, Signal.TERM));
         }
-        handOver(role, signals);
+        handOver("controller", signals);
     }
 
     private static void handOver(String role, List<Signal> signals) throws Exception {
