@@ -58,7 +58,6 @@
     <!-- JVMs that share the test classes of a module whose tests often wait for processes, disks or deadlines. -->
     <test.jvms>1</test.jvms>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Newer ones lack artifacts in some mirrors of the central repository: docs/design/libraries.md. -->
     <netty.version>4.2.18.Final</netty.version>
     <grpc-java.version>1.83.1</grpc-java.version>
     <protobuf-java.version>4.36.2</protobuf-java.version>
@@ -70,7 +69,6 @@
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <roaringbitmap.version>1.6.14</roaringbitmap.version>
-    <!-- 0.14.0 lacks jars in some mirrors. -->
     <cel.version>0.13.1</cel.version>
     <re2j.version>1.8</re2j.version>
     <helm-java.version>0.0.21</helm-java.version>

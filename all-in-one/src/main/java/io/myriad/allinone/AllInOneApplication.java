@@ -1,5 +1,8 @@
 package io.myriad.allinone;
 
+import org.springframework.context.ApplicationListener;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -42,6 +45,10 @@ public final class AllInOneApplication {
                 ? new AnnotationConfigReactiveWebApplicationContext()
                 : new AnnotationConfigApplicationContext());
         application.addInitializers(AllInOneApplication::startServices);
+        if (InProcessApiServers.RECORDING) {
+            application.addListeners((ApplicationListener<ApplicationReadyEvent>) event -> Thread.ofPlatform().daemon()
+                    .name("recording").start(StandaloneRecording::run));
+        }
         ServiceApplication.run(application, arguments);
     }
 

@@ -18,7 +18,7 @@ public final class InProcessApiServers implements InProcessServers {
      * Whether this JVM records a startup cache. Every second connection then uses the network, so that the cache also
      * knows which methods services in processes of their own run often.
      */
-    private static final boolean RECORDING = Boolean.getBoolean("myriad.recording");
+    static final boolean RECORDING = Boolean.getBoolean("myriad.recording");
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();
 
     @Override

@@ -92,7 +92,7 @@ final class ApiserverOptionsConfiguration {
             require(hash > 0 && override.indexOf('/') >= 0 && override.indexOf('/') < hash, "--etcd-servers-overrides",
                     "must be GROUP/RESOURCE#URL;URL: " + override);
             List<URI> servers = new ArrayList<>();
-            for (String server : override.substring(hash + 1).split(";")) {
+            for (String server : override.substring(hash + 1).split(";", 0)) {
                 servers.add(uri("--etcd-servers-overrides", server));
             }
             result.put(override.substring(0, hash), List.copyOf(servers));

@@ -76,7 +76,7 @@ final class ExportAssetsCommand implements Action {
             tests = new String(Objects.requireNonNull(script, "envtest.sh").readAllBytes(), UTF_8);
         }
         String command = shellWords(java.start(List.of(NO_LOCAL_CONFIGURATION))) + " ${MYRIAD_JVM_FLAGS-"
-                + String.join(" ", JavaCommand.smallProcessFlags()) + "}";
+                + shellWords(java.smallProcessFlags()) + "}";
         return """
                 #!/bin/sh
                 # Myriad's %1$s with the flags of %2$s. Written by 'myriad export assets'.

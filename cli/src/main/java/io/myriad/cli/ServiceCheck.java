@@ -36,7 +36,8 @@ final class ServiceCheck {
             return;
         }
         cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
-        List<String> command = new ArrayList<>(session.java().get().start(JavaCommand.smallProcessFlags()));
+        JavaCommand java = session.java().get();
+        List<String> command = new ArrayList<>(java.start(java.smallProcessFlags()));
         command.add(MAIN_CLASS);
         Process check = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         try {

@@ -41,7 +41,11 @@ final class FrontTest {
             case "$*" in
               *' train '*)
                 echo trained >> "$HOME/trained"
-                for file in "${flags%/*}/services.aot" "${flags%/*}/cli.aot"; do echo cache > "$file"; done
+                echo cache > "${flags%/*}/cli.aot"
+                ;;
+              *AOTMode=create*)
+                arguments=$*
+                echo cache > "${arguments##*-XX:AOTCache=}"
                 ;;
             esac
             echo "JAVA $0 $*"

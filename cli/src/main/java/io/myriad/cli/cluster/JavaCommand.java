@@ -80,7 +80,7 @@ public record JavaCommand(Path java, Path build) {
         boolean firstCompiler = size.nodes() <= FIRST_COMPILER_NODES && !process.name().equals(Cluster.ALL_IN_ONE);
         boolean pausesMatter = process.components().stream().anyMatch(component -> component.kind().hasClients());
         List<String> flags = new ArrayList<>(
-                small || firstCompiler && !pausesMatter ? SMALL_COLLECTOR : COLLECTOR);
+                small || firstCompiler && !pausesMatter ? smallCollector() : COLLECTOR);
         if (small) {
             flags.addAll(FIRST_COMPILER);
             flags.addAll(SMALL_HEAP);
@@ -129,8 +129,16 @@ public record JavaCommand(Path java, Path build) {
     }
 
     /** Returns the JVM flags of a small process, such as a standalone service, without a heap limit. */
-    public static List<String> smallProcessFlags() {
-        return Stream.concat(SMALL_COLLECTOR.stream(), FIRST_COMPILER.stream()).toList();
+    public List<String> smallProcessFlags() {
+        return Stream.concat(smallCollector().stream(), FIRST_COMPILER.stream()).toList();
+    }
+
+    /** Returns the flags for G1, with the startup cache for it in place of the general one if the build has both. */
+    private List<String> smallCollector() {
+        Path cache = build.resolve("services-g1.aot");
+        return Files.exists(cache)
+                ? Stream.concat(SMALL_COLLECTOR.stream(), Stream.of("-XX:AOTCache=" + cache)).toList()
+                : SMALL_COLLECTOR;
     }
 
     private static long heapMebibytes(Cluster.ProcessSpec process, long machineMebibytes) {

@@ -45,7 +45,7 @@ final class LeaderPublisher implements SmartLifecycle {
         this.leadership = leadership;
         this.controller = controller;
         this.watcher = new Fabric8LeaderRecordWatcher(properties, controller, client) {
-            /** Leaves the update to the publisher's thread, which handles failures. */
+            // Leaves the update to the publisher's thread, which handles failures.
             @Override
             public void eventReceived(Action action, ConfigMap configMap) {
                 changes.release();
