@@ -86,7 +86,8 @@ final class RegistryConfiguration {
             throws IOException {
         ApiserverOptions.Admission given = options.admission();
         PluginSelection plugins = new PluginSelection(given.enabled(), given.disabled(),
-                new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(), given.unreachableSeconds()),
+                new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
+                        given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
                 random,

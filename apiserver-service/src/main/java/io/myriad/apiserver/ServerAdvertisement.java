@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
-import io.myriad.api.value.IpAddresses;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 import io.myriad.api.schema.Schema;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.balance.ConnectionBalancer;
 import io.myriad.apiserver.bootstrap.ServerEndpoints;
 import io.myriad.apiserver.http.ApiServer;

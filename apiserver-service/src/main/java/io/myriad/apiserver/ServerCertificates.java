@@ -81,7 +81,8 @@ final class ServerCertificates implements AutoCloseable {
         return following(Reloaded.every(Reloaded.INTERVAL, files, () -> {
             List<ServerTls.SniCertificate> others = new ArrayList<>();
             for (ApiserverOptions.NamedCertificate one : named) {
-                others.add(new ServerTls.SniCertificate(CredentialChain.read(one.certFile(), one.keyFile()), one.names()));
+                others.add(
+                        new ServerTls.SniCertificate(CredentialChain.read(one.certFile(), one.keyFile()), one.names()));
             }
             return ServerTls.from(CredentialChain.read(certificate, key), others,
                     clients == null ? List.of() : PemKeys.readCertificates(clients));

@@ -15,7 +15,8 @@ record InitializationPolicy(Duration deferral, int pastRevisions) {
      * Events are rarely read but can outnumber all other objects, so startup does not wait for them. They are still
      * cached, because the cache enforces the memory limit.
      */
-    private static final InitializationPolicy EVENTS = new InitializationPolicy(Duration.ofMinutes(2), Integer.MAX_VALUE);
+    private static final InitializationPolicy EVENTS = new InitializationPolicy(Duration.ofMinutes(2),
+            Integer.MAX_VALUE);
     /**
      * Lease renewals make up most revisions of a large cluster. Lease watchers receive an event every few seconds, so a
      * short history is enough.

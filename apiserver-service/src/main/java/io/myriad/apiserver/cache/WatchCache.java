@@ -72,7 +72,8 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
      * @param watchField the selectable field by which watches are indexed, or null
      * @param policy when the cache is initialized and how much history it loads
      */
-    WatchCache(String groupResource, ResourceStore store, StoreWatcher storeWatcher, @Nullable String watchField, InitializationPolicy policy,
+    WatchCache(String groupResource, ResourceStore store, StoreWatcher storeWatcher, @Nullable String watchField,
+            InitializationPolicy policy,
             CacheLimits limits, LongSupplier nanoTime) {
         this.groupResource = groupResource;
         this.policy = policy;

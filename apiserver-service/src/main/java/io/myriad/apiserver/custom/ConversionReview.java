@@ -97,11 +97,13 @@ final class ConversionReview {
         return object.path("apiVersion").asString("") + ", Kind=" + object.path("kind").asString("");
     }
 
-    private static ObjectNode checked(ObjectNode sent, JsonNode answered, GroupVersionKind desired) throws InvalidResponseException {
+    private static ObjectNode checked(ObjectNode sent, JsonNode answered, GroupVersionKind desired)
+            throws InvalidResponseException {
         String invalid = "returned invalid object at index 0: ";
         if (!answered.path("apiVersion").asString("").equals(desired.apiVersion())) {
-            throw new InvalidResponseException(invalid + "invalid groupVersion (expected " + desired.apiVersion() + ", received "
-                    + answered.path("apiVersion").asString("") + ")");
+            throw new InvalidResponseException(
+                    invalid + "invalid groupVersion (expected " + desired.apiVersion() + ", received "
+                            + answered.path("apiVersion").asString("") + ")");
         }
         if (!answered.path("kind").asString("").equals(desired.kind())) {
             throw new InvalidResponseException(invalid + "invalid kind (expected " + desired.kind() + ", received "
@@ -117,11 +119,13 @@ final class ConversionReview {
         return object;
     }
 
-    private static void same(ObjectNode sent, JsonNode answered, String field, String name) throws InvalidResponseException {
+    private static void same(ObjectNode sent, JsonNode answered, String field, String name)
+            throws InvalidResponseException {
         String before = sent.path("metadata").path(field).asString("");
         String after = answered.path("metadata").path(field).asString("");
         if (!before.equals(after)) {
-            throw new InvalidResponseException("returned invalid object: must have the same " + name + ": " + before + " != " + after);
+            throw new InvalidResponseException(
+                    "returned invalid object: must have the same " + name + ": " + before + " != " + after);
         }
     }
 

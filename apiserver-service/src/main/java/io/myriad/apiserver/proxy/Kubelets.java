@@ -77,7 +77,8 @@ public final class Kubelets {
         Kubelet kubelet = find(requested.name(), true, true);
         if (!requested.port().isEmpty() && requested.portNumber() != kubelet.backend.address().getPort()) {
             throw new StatusException(
-                    Status.badRequest("port " + requested.port() + " of node " + requested.name() + " is not its kubelet's"));
+                    Status.badRequest(
+                            "port " + requested.port() + " of node " + requested.name() + " is not its kubelet's"));
         }
         return kubelet;
     }

@@ -104,7 +104,8 @@ final class Deleter {
         if (mark == Mark.PENDING) {
             return new Outcome.Done(false, false, new Result.Stored(200, resource, current));
         }
-        List<String> finalizers = DeletionPropagation.finalizers(resource.groupResource(), metadata.finalizers(), options);
+        List<String> finalizers = DeletionPropagation.finalizers(resource.groupResource(), metadata.finalizers(),
+                options);
         if (!new HashSet<>(finalizers).equals(new HashSet<>(metadata.finalizers()))) {
             metadata.finalizers(finalizers);
         }

@@ -108,13 +108,16 @@ public final class Reviews {
     }
 
     private static Authorizer.Attributes ofResource(User user, JsonNode requested) {
-        return new Authorizer.Attributes(user, text(requested, "verb"), text(requested, "namespace"), text(requested, "group"),
-                text(requested, "version"), text(requested, "resource"), text(requested, "subresource"), text(requested, "name"), "",
+        return new Authorizer.Attributes(user, text(requested, "verb"), text(requested, "namespace"),
+                text(requested, "group"),
+                text(requested, "version"), text(requested, "resource"), text(requested, "subresource"),
+                text(requested, "name"), "",
                 text(requested.path("fieldSelector"), "rawSelector"));
     }
 
     private static Authorizer.Attributes ofPath(User user, JsonNode requested) {
-        return new Authorizer.Attributes(user, text(requested, "verb"), "", "", "", "", "", "", text(requested, "path"), "");
+        return new Authorizer.Attributes(user, text(requested, "verb"), "", "", "", "", "", "", text(requested, "path"),
+                "");
     }
 
     private static User subject(ObjectNode review) {

@@ -94,7 +94,8 @@ final class EtcdWatch implements KeyValueStore.Watch {
             return;
         }
         current = null;
-        log.info("Watch on the store closed ({}), resuming from revision {} in {} ms", reason, nextRevision, reopenMillis);
+        log.info("Watch on the store closed ({}), resuming from revision {} in {} ms", reason, nextRevision,
+                reopenMillis);
         try {
             timer.schedule(this::open, reopenMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {

@@ -47,7 +47,9 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
         }
         int slash = key.indexOf('/', prefix.length());
         if (!namespaced) {
-            return slash >= 0 || key.length() == prefix.length() ? null : new NamespacedName("", key.substring(prefix.length()));
+            return slash >= 0 || key.length() == prefix.length()
+                    ? null
+                    : new NamespacedName("", key.substring(prefix.length()));
         }
         if (slash <= prefix.length() || slash == key.length() - 1 || key.indexOf('/', slash + 1) >= 0) {
             return null;

@@ -50,7 +50,8 @@ class EventsCacheTest {
         return new WatchCache("events", new ResourceStore(store, keys.builtin(EVENTS),
                 new ProtobufIndexer(EVENTS.type(), Map.of()),
                 new CacheMetrics(new SimpleMeterRegistry(), "", "events")),
-                feed, null, new InitializationPolicy(deferral, Integer.MAX_VALUE), CacheFixture.SMALL, System::nanoTime);
+                feed, null, new InitializationPolicy(deferral, Integer.MAX_VALUE), CacheFixture.SMALL,
+                System::nanoTime);
     }
 
     private static byte[] event(String message) {

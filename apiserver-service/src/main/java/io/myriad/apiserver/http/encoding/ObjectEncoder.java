@@ -1,9 +1,9 @@
 package io.myriad.apiserver.http.encoding;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import java.nio.charset.StandardCharsets;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;

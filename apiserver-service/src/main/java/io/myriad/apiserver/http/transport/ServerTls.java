@@ -47,7 +47,8 @@ public final class ServerTls {
      *
      * @param clientAuthorities the CAs advertised to clients, so that they pick the right certificate
      */
-    public static SslContext from(CredentialChain usual, List<SniCertificate> others, List<X509Certificate> clientAuthorities)
+    public static SslContext from(CredentialChain usual, List<SniCertificate> others,
+            List<X509Certificate> clientAuthorities)
             throws SSLException {
         return others.isEmpty()
                 ? from(usual.privateKey(), usual.chain(), clientAuthorities)

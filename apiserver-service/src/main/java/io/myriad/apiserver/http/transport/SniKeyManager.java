@@ -120,7 +120,8 @@ final class SniKeyManager extends X509ExtendedKeyManager {
         String name = "";
         if (engine.getHandshakeSession() instanceof ExtendedSSLSession session) {
             name = session.getRequestedServerNames().stream().filter(SNIHostName.class::isInstance)
-                    .map(requested -> ((SNIHostName) requested).getAsciiName().toLowerCase(Locale.ROOT)).findFirst().orElse("");
+                    .map(requested -> ((SNIHostName) requested).getAsciiName().toLowerCase(Locale.ROOT)).findFirst()
+                    .orElse("");
         }
         CredentialChain shown = shown(name, engine.getPeerHost());
         return shown.privateKey().getAlgorithm().equals(keyType) ? String.valueOf(all.indexOf(shown)) : null;

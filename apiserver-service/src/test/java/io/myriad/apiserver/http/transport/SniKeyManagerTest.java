@@ -73,7 +73,8 @@ class SniKeyManagerTest {
     @Test
     void theNameChooses() throws Exception {
         try (HttpListener listener = serve(ServerTls.from(certificate("usual", "usual.example.com"), List.of(
-                new ServerTls.SniCertificate(certificate("own.example.com", "api.example.com", "*.wild.example.com"), List.of()),
+                new ServerTls.SniCertificate(certificate("own.example.com", "api.example.com", "*.wild.example.com"),
+                        List.of()),
                 new ServerTls.SniCertificate(certificate("late", "api.example.com", "late.example.com"), List.of()),
                 new ServerTls.SniCertificate(certificate("given", "covered.example.com"),
                         List.of("late.example.com", "*.given.example.com"))),
