@@ -34,7 +34,7 @@ public record AuditOptions(@Nullable Path policy, @Nullable Log log, @Nullable W
      *
      * @param perSecond the maximum number of batches per second, or 0 for no limit
      */
-    public record Batch(int queue, int size, Duration patience, double perSecond, int burst) {}
+    public record Batch(int queue, int size, Duration maxWait, double perSecond, int burst) {}
 
     /**
      * The truncation settings of a backend.
@@ -49,7 +49,7 @@ public record AuditOptions(@Nullable Path policy, @Nullable Log log, @Nullable W
             Limits limits) {}
 
     /** The webhook backend: its kubeconfig file and the initial retry backoff. */
-    public record Webhook(Path kubeconfig, Mode mode, Duration firstPause, Batch batch, Limits limits) {}
+    public record Webhook(Path kubeconfig, Mode mode, Duration initialBackoff, Batch batch, Limits limits) {}
 
     /**
      * Opens the audit backends.
@@ -73,7 +73,7 @@ public record AuditOptions(@Nullable Path policy, @Nullable Log log, @Nullable W
             outputs.add(output("log", file, log.mode, log.batch, log.limits));
         }
         if (webhook != null) {
-            AuditSink server = new WebhookSink(WebhookTarget.read(webhook.kubeconfig), webhook.firstPause);
+            AuditSink server = new WebhookSink(WebhookTarget.read(webhook.kubeconfig), webhook.initialBackoff);
             outputs.add(output("webhook", server, webhook.mode, webhook.batch, webhook.limits));
         }
         return new AuditTrail(read, outputs, clock, metrics);
@@ -82,7 +82,7 @@ public record AuditOptions(@Nullable Path policy, @Nullable Log log, @Nullable W
     private static AuditTrail.Output output(String name, AuditSink last, Mode mode, Batch batch, Limits limits) {
         AuditSink sink = limits.event > 0 ? new TruncatedSink(limits.event, limits.batch, last) : last;
         if (mode == Mode.BATCH) {
-            sink = new BatchedSink(new BatchedSink.Settings(batch.queue, batch.size, batch.patience, batch.perSecond,
+            sink = new BatchedSink(new BatchedSink.Settings(batch.queue, batch.size, batch.maxWait, batch.perSecond,
                     batch.burst), sink);
         }
         return new AuditTrail.Output(name, sink, mode == Mode.BLOCKING_STRICT, new LongAdder());
