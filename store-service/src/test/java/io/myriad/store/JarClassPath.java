@@ -38,9 +38,13 @@ final class JarClassPath {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
                 Stream<Path> files = Files.walk(directory)) {
             out.setLevel(0);
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                out.putNextEntry(new ZipEntry(directory.relativize(file).toString().replace(File.separatorChar, '/')));
-                Files.copy(file, out);
+            // Spring's component scanning needs the entries of directories.
+            for (Path file : files.skip(1).sorted().toList()) {
+                String name = directory.relativize(file).toString().replace(File.separatorChar, '/');
+                out.putNextEntry(new ZipEntry(Files.isDirectory(file) ? name + "/" : name));
+                if (Files.isRegularFile(file)) {
+                    Files.copy(file, out);
+                }
                 out.closeEntry();
             }
         }
