@@ -473,6 +473,7 @@ public final class SchedulingLoop {
         listener.passed(ExtensionPoint.BIND, queued.profile(), bound.outcome() == Input.Bound.Outcome.BOUND,
                 now - done.reservedNanos);
         if (bound.outcome() == Input.Bound.Outcome.BOUND) {
+            log.debug("Bound pod {} to node {}", pod.key(), pod.node());
             listener.bound(queued, nanos, nowMillis);
             queue.gone(pod.uid());
             writer.event(pod, false, "Scheduled", "Binding",

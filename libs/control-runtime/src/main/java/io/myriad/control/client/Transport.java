@@ -24,6 +24,8 @@ import javax.net.ssl.SSLException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.control.http.HttpCall;
@@ -38,6 +40,7 @@ import io.myriad.control.http.ServerConnection;
  * everything else runs on short-lived virtual threads.
  */
 final class Transport implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Transport.class);
     private static final long SWEEP_MILLIS = 5_000;
     /** A watch that receives nothing for this long is broken: servers send a bookmark every minute. */
     private static final long WATCH_IDLE_TIMEOUT_MILLIS = 180_000;
@@ -175,8 +178,12 @@ final class Transport implements AutoCloseable {
     TransportException finished(Attempt attempt, ApiRequest request, @Nullable RawResponse response,
             @Nullable Throwable error) {
         String code = response == null ? "<error>" : Integer.toString(response.status());
-        metrics.answered(code, request.method(), attempt.server.uri().getAuthority(),
-                nanoTime() - attempt.startNanos);
+        long nanos = nanoTime() - attempt.startNanos;
+        metrics.answered(code, request.method(), attempt.server.uri().getAuthority(), nanos);
+        if (log.isTraceEnabled()) {
+            log.trace("{} {}{} {} in {} ms", request.method(), attempt.server.uri(), request.path(), code,
+                    nanos / 1_000_000);
+        }
         if (response != null) {
             if (response.status() == 429) {
                 servers.refused(attempt.server);

@@ -92,6 +92,7 @@ public final class Workers<K> {
                 queue.retry(key);
                 return;
             }
+            log.debug("{}: synced {}", queue.name(), key);
             queue.forget(key);
             if (requeue.delayMillis() > 0) {
                 queue.addAfter(key, requeue.delayMillis());

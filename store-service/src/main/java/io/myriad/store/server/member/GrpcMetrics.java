@@ -11,9 +11,13 @@ import io.grpc.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Counts gRPC calls, messages and bytes under etcd's names. Thread-safe. */
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
+    private static final Logger log = LoggerFactory.getLogger(GrpcMetrics.class);
+
     private final MeterRegistry registry;
     private final Counter receivedBytes;
     private final Counter sentBytes;
@@ -46,6 +50,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
     /** The counters of one method. All its calls share the tracer, so that a call allocates nothing here. */
     private final class MethodTracer extends ServerStreamTracer {
+        private final String name;
         private final Tags tags;
         private final Counter started;
         private final Counter received;
@@ -53,6 +58,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
         private final Map<Status.Code, Counter> handled = new ConcurrentHashMap<>();
 
         MethodTracer(String fullMethodName) {
+            name = fullMethodName;
             String service = String.valueOf(MethodDescriptor.extractFullServiceName(fullMethodName));
             String method = fullMethodName.substring(fullMethodName.lastIndexOf('/') + 1);
             tags = Tags.of("grpc_method", method, "grpc_service", service, "grpc_type", typeOf(method));
@@ -71,6 +77,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
         @Override
         public void streamClosed(Status status) {
+            if (log.isDebugEnabled()) {
+                log.debug("{} finished with {}", name, status.getCode());
+            }
             handled.computeIfAbsent(status.getCode(),
                     code -> registry.counter("grpc_server_handled_total", tags.and("grpc_code", goName(code))))
                     .increment();
