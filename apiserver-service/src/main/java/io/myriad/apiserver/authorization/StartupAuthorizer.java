@@ -33,8 +33,10 @@ public final class StartupAuthorizer implements Authorizer {
 
     @Override
     public Decision authorize(Attributes attributes) {
+        // Read first: a denial is final only if the server was ready before the delegate decided.
+        boolean wasReady = ready.isDone();
         Decision decision = authorizer.authorize(attributes);
-        return decision.allowed() || ready.isDone() || !awaitReady() ? decision : authorizer.authorize(attributes);
+        return decision.allowed() || wasReady || !awaitReady() ? decision : authorizer.authorize(attributes);
     }
 
     @Override

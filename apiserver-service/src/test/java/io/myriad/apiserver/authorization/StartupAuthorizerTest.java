@@ -54,6 +54,25 @@ class StartupAuthorizerTest {
     }
 
     @Test
+    void aDenialIsRepeatedIfTheServerBecameReadyMeanwhile() {
+        Authorizer becomingReady = new Authorizer() {
+            @Override
+            public Decision authorize(Attributes attributes) {
+                Decision decision = roles.authorize(attributes);
+                knows = true;
+                ready.complete(null);
+                return decision;
+            }
+
+            @Override
+            public List<Rule> rulesFor(User user, String namespace) {
+                return List.of();
+            }
+        };
+        assertThat(new StartupAuthorizer(becomingReady, ready, LONG).authorize(REQUEST).allowed()).isTrue();
+    }
+
+    @Test
     void onceReadyARefusalStandsAtOnce() {
         ready.complete(null);
         assertThat(new StartupAuthorizer(roles, ready, LONG).authorize(REQUEST).allowed()).isFalse();
