@@ -46,11 +46,12 @@
     <!-- JUnit tags that are excluded unless the profile of the same name is active: CONTRIBUTING.md. -->
     <exclude.peers>peers</exclude.peers>
     <exclude.long>long</exclude.long>
+    <exclude.faults>faults</exclude.faults>
     <exclude.replicated>replicated</exclude.replicated>
     <exclude.packages>packages</exclude.packages>
     <exclude.containers>containers</exclude.containers>
     <exclude.examples>examples</exclude.examples>
-    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
@@ -660,9 +661,16 @@
       <id>long</id>
       <properties>
         <exclude.long>none</exclude.long>
+        <exclude.faults>none</exclude.faults>
         <exclude.replicated>none</exclude.replicated>
         <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>
+      </properties>
+    </profile>
+    <profile>
+      <id>faults</id>
+      <properties>
+        <exclude.faults>none</exclude.faults>
       </properties>
     </profile>
     <profile>
@@ -698,6 +706,7 @@
         </property>
       </activation>
       <properties>
+        <exclude.faults>none</exclude.faults>
         <exclude.replicated>none</exclude.replicated>
         <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>

@@ -11,6 +11,7 @@ import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member that dies at the worst moments, under load: what it acknowledged is there when it is back. */
+@Tag("faults")
 final class FailpointCrashTest {
 
     private static final int WRITERS = 4;

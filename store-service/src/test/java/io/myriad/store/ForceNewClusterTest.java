@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code --force-new-cluster}: one member is left, and goes on alone with all that it has. */
+@Tag("faults")
 final class ForceNewClusterTest {
 
     private static final String FLAG = "--force-new-cluster";

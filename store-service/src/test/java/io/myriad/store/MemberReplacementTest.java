@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member that dies for good is replaced by a new one, under load and in real processes: no acknowledged write is lost. */
+@Tag("faults")
 final class MemberReplacementTest {
 
     private static final int WRITERS = 4;

@@ -5,12 +5,14 @@ import java.util.List;
 
 import io.grpc.Channel;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member that dies at any moment while it gets the state from another one: it gets it the next time. */
+@Tag("faults")
 final class SnapshotCrashTest {
 
     private static final int WRITERS = 4;

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Real processes, killed with -9 under load: no acknowledged write is lost, no lease ends early, and watchers are told everything once and in order, across kills and compactions.
  */
+@Tag("faults")
 final class StoreCrashTest {
 
     /** {@code -Dmyriad.kills=200} for as many as were asked of this store, with one member and with three. */

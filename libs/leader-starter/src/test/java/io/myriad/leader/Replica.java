@@ -31,7 +31,8 @@ public record Replica(ConfigurableApplicationContext context, List<String> event
         application.setEnvironment(environment);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setBannerMode(Banner.Mode.OFF);
-        application.setDefaultProperties(Map.of("spring.application.name", "scheduler"));
+        // The class path has the application.yaml of the services that form the host cluster.
+        application.setDefaultProperties(Map.of("spring.application.name", "scheduler", "spring.config.name", "none"));
         application.addInitializers((GenericApplicationContext context) -> {
             context.registerBean(Leadership.class, () -> leadership);
             context.addApplicationListener(event -> {
