@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -62,6 +64,10 @@ public final class EmbeddedService implements AutoCloseable {
             context.refresh();
         } catch (RuntimeException e) {
             throw unwrap(e);
+        }
+        if (context.getBeanNamesForType(SharedMetrics.class).length == 0) {
+            // Adds process_start_time_seconds, which all of upstream's components have.
+            context.getBeanProvider(MeterRegistry.class).ifAvailable(new UptimeMetrics()::bindTo);
         }
         return new EmbeddedService(context);
     }

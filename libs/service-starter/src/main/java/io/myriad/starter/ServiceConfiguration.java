@@ -1,7 +1,6 @@
 package io.myriad.starter;
 
 import io.micrometer.core.instrument.Clock;
-import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -31,13 +30,9 @@ public final class ServiceConfiguration {
 
     /** Declared here because {@code /metrics} on the secure port needs it even if the Actuator's export is off. */
     @Bean
-    PrometheusMeterRegistry prometheusMeterRegistry(PrometheusRegistry registry,
-            ObjectProvider<SharedMetrics> process) {
+    PrometheusMeterRegistry prometheusMeterRegistry(PrometheusRegistry registry) {
         PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry, Clock.SYSTEM);
         meters.config().meterFilter(MetricCatalog.descriptions());
-        if (process.getIfAvailable() == null) {
-            new UptimeMetrics().bindTo(meters); // process_start_time_seconds, which all of upstream's components have
-        }
         return meters;
     }
 

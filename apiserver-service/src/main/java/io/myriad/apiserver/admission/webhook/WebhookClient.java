@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.client.Endpoint;
@@ -25,7 +24,7 @@ import io.myriad.apiserver.client.X509Metrics;
 /**
  * Calls webhooks over HTTPS and follows redirects. Thread-safe; calls block.
  */
-public final class WebhookClient implements MeterBinder {
+public final class WebhookClient {
     /** The maximum size of a webhook's response. */
     private static final long MAX_RESPONSE_BYTES = 16L << 20;
     private static final int MAX_REDIRECTS = 10;
@@ -53,7 +52,7 @@ public final class WebhookClient implements MeterBinder {
         this.connector = connector;
     }
 
-    @Override
+    /** Registers the client's meters. */
     public void bindTo(MeterRegistry registry) {
         old.bindTo(registry);
     }
