@@ -11,6 +11,7 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
+    <forkCount>${test.jvms}</forkCount>
   </properties>
 
   <dependencies>

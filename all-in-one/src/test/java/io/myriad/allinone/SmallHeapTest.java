@@ -29,6 +29,7 @@ import javax.net.ssl.TrustManager;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A store and an API server in a process with little memory, and clients that write more than it has. */
+@Tag("faults")
 class SmallHeapTest {
     /** What every process of a cluster gets, also on the smallest machine. */
     private static final String HEAP = "-Xmx320m";

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Damaged files, and a disk that takes no more: refused and named, nothing acknowledged is lost. */
+@Tag("faults")
 final class StoreFaultsTest {
 
     @TempDir
