@@ -11,7 +11,6 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
-    <forkCount>${test.jvms}</forkCount>
   </properties>
 
   <dependencies>
