@@ -7,7 +7,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.LocalApiServices;
 import io.myriad.apiserver.allocation.AddressRange;
@@ -41,7 +40,7 @@ final class PostStartHooks implements AutoCloseable {
 
     PostStartHooks(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, RegistryWriter writer,
             @Nullable RbacAuthorizer rbac, CustomResources customResources, @Nullable Aggregator aggregator,
-            FlowControl flows, InstantSource clock) {
+            FlowControl flows, StoreProbe store, InstantSource clock) {
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
@@ -51,7 +50,7 @@ final class PostStartHooks implements AutoCloseable {
         this.aggregator = aggregator;
         this.flows = flows;
         this.clock = clock;
-        this.retry = new StartupRetry(options.store().initializationTimeout());
+        this.retry = new StartupRetry(options.store().initializationTimeout(), store::isThere);
     }
 
     /** Syncs the caches that request handling depends on, and creates the bootstrap objects. */
@@ -62,15 +61,11 @@ final class PostStartHooks implements AutoCloseable {
                         port,
                         ClientTrust.of(options.authentication()), options.api().bootstrapObjectsFile()),
                 clock);
-        try {
-            if (rbac != null) {
-                retry.await(rbac.start(), "roles and bindings");
-            }
-            retry.await(customResources.start(), "definitions of custom resources");
-            retry.retry(objects::run, objects::progress);
-        } catch (IllegalStateException | StatusException e) {
-            throw new IllegalStateException("failed to start with the store: " + e.getMessage(), e);
+        if (rbac != null) {
+            retry.await(rbac.start(), "roles and bindings");
         }
+        retry.await(customResources.start(), "definitions of custom resources");
+        retry.create(objects::run, "the bootstrap objects");
         followFlowSchemas();
         return objects;
     }

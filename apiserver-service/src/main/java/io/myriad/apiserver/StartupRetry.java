@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntSupplier;
+import java.util.function.BooleanSupplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,54 +13,88 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.StatusException;
 
 /**
- * Waits for the store and retries store operations during startup.
- *
- * @param limit the maximum time without progress
+ * Waits for the steps of startup that use the store. A slow step has no time limit, because a restart would only repeat
+ * the work on a machine that is already overloaded. Startup fails only if the store has never answered.
  */
-record StartupRetry(Duration limit) {
+final class StartupRetry {
     private static final Logger log = LoggerFactory.getLogger(StartupRetry.class);
-    private static final long RETRY_MILLIS = 200;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+
+    private final Duration limit;
+    private final Duration reportInterval;
+    private final BooleanSupplier storeAnswers;
+    private boolean reached;
+
+    /**
+     * @param limit the time for reaching the store
+     * @param storeAnswers sends a request to the store and waits for its result
+     */
+    StartupRetry(Duration limit, BooleanSupplier storeAnswers) {
+        this.limit = limit;
+        this.reportInterval = limit.compareTo(REPORT_INTERVAL) < 0 && limit.isPositive() ? limit : REPORT_INTERVAL;
+        this.storeAnswers = storeAnswers;
+    }
 
     /** Waits for an initial sync from the store. */
     void await(Future<?> filled, String what) {
-        try {
-            filled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while reading " + what, e);
-        } catch (TimeoutException e) {
-            throw new IllegalStateException(what + " not synced within " + limit.toSeconds() + " seconds");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("failed to read " + what, e);
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                filled.get(reportInterval.toNanos(), TimeUnit.NANOSECONDS);
+                reached = true;
+                return;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while reading " + what, e);
+            } catch (TimeoutException e) {
+                keepWaiting(start, "reading " + what);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("failed to read " + what + " from the store: "
+                        + (e.getCause() == null ? e : e.getCause()).getMessage()
+                        + "; check the store's log and --encryption-provider-config", e);
+            }
         }
     }
 
-    /**
-     * Retries an action until it succeeds or stops making progress, since a loaded machine may need several attempts.
-     */
-    void retry(Runnable action, IntSupplier progress) {
-        long deadline = System.nanoTime() + limit.toNanos();
+    /** Repeats the creation of objects until it succeeds, or is rejected for a reason that waiting does not remove. */
+    void create(Runnable action, String what) {
+        long start = System.nanoTime();
+        long reported = start;
         while (true) {
-            int before = progress.getAsInt();
             try {
                 action.run();
+                reached = true;
                 return;
             } catch (StatusException e) {
-                if (progress.getAsInt() > before) {
-                    deadline = System.nanoTime() + limit.toNanos();
+                if (e.status().code() < 500 && e.status().code() != 429) {
+                    throw new IllegalStateException("failed to create " + what + ": " + e.getMessage()
+                            + "; correct the object if it is in --bootstrap-objects, or the flag or admission"
+                            + " configuration that rejects it", e);
                 }
-                boolean hopeless = e.status().code() < 500 && e.status().code() != 429;
-                if (hopeless || System.nanoTime() > deadline) {
-                    throw e;
+                if (System.nanoTime() - reported >= reportInterval.toNanos()) {
+                    keepWaiting(start, "creating " + what + " (" + e.getMessage() + ")");
+                    reported = System.nanoTime();
                 }
-                log.info("Waiting for the store: {}", e.getMessage());
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+                Thread.sleep(RETRY_INTERVAL);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while waiting for the store", e);
+                throw new IllegalStateException("interrupted while creating " + what, e);
             }
         }
+    }
+
+    private void keepWaiting(long startNanos, String activity) {
+        reached = reached || storeAnswers.getAsBoolean();
+        Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
+        if (!reached && waited.compareTo(limit) >= 0) {
+            throw new IllegalStateException("the store has not answered within " + limit.toSeconds()
+                    + " seconds: check that it runs and that --etcd-servers, --etcd-cafile and --etcd-certfile are"
+                    + " right, or raise --storage-initialization-timeout");
+        }
+        log.warn("Not ready after {} s, still {}: {}", waited.toSeconds(), activity,
+                reached ? "the store or this machine is slow" : "the store has not answered yet");
     }
 }

@@ -39,7 +39,8 @@ final class StoreProbe {
         return answer;
     }
 
-    private boolean isThere() {
+    /** Sends a request of its own, and waits as long as any request to the store may take. */
+    boolean isThere() {
         try {
             return store.revisions().revision() > 0;
         } catch (StatusException e) {

@@ -115,8 +115,8 @@ public final class Bootstrap {
         return table().stream().filter(entry -> entry.resource.group().equals(group)).map(Entry::object).toList();
     }
 
-    /** Returns the number of objects ensured so far, to detect progress between failed attempts. */
-    public int progress() {
+    /** Returns the number of objects ensured so far; another attempt skips them. */
+    int progress() {
         return ensured.size();
     }
 
