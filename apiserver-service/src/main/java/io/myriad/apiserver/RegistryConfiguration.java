@@ -46,8 +46,7 @@ import io.myriad.apiserver.registry.hooks.DeviceAccessHooks;
 import io.myriad.apiserver.registry.hooks.NamespaceHooks;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.cel.CelEngine;
-import io.myriad.certificates.CredentialChain;
-import io.myriad.certificates.SingleKeyManager;
+import io.myriad.certificates.ReloadingKeyManager;
 
 /** Wires admission, the registry, and the controllers for custom resources and extension API servers. */
 @Configuration(proxyBeanMethods = false)
@@ -141,7 +140,7 @@ final class RegistryConfiguration {
         ApiserverOptions.Aggregation given = options.aggregation();
         KeyManager credential = given.certificate() == null || given.key() == null
                 ? null
-                : SingleKeyManager.of(CredentialChain.read(given.certificate(), given.key()));
+                : ReloadingKeyManager.read(given.certificate(), given.key());
         return new ExtensionServers(addresses, new TlsContexts(credential), backends);
     }
 

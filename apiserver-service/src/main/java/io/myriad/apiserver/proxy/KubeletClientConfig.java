@@ -12,9 +12,8 @@ import javax.net.ssl.TrustManager;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.PemKeys;
-import io.myriad.certificates.SingleKeyManager;
+import io.myriad.certificates.ReloadingKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
 
 /**
@@ -43,7 +42,7 @@ public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path cer
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(certificate == null || key == null
                     ? null
-                    : new KeyManager[]{SingleKeyManager.of(CredentialChain.read(certificate, key))},
+                    : new KeyManager[]{ReloadingKeyManager.read(certificate, key)},
                     trust(verified), null);
             return tls;
         } catch (GeneralSecurityException e) {

@@ -16,7 +16,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContextBuilder;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.ReloadingKeyManager;
 
 /**
  * The connection settings of the store: {@code --etcd-servers}, {@code --etcd-cafile}, {@code --etcd-certfile},
@@ -36,8 +36,6 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
     /** The maximum response size, which must fit one page of a range. */
     static final int MAX_MESSAGE_BYTES = 512 << 20;
 
-    /** The type of Netty's in-memory key store. The default type takes longer to encrypt a key than a TLS handshake. */
-    private static final String KEY_STORE_TYPE = "JKS";
     private static final String IN_PROCESS = "in-process";
     /** The minimum keepalive interval that gRPC allows. */
     static final int KEEP_ALIVE_SECONDS = 10;
@@ -115,8 +113,7 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
             tls.trustManager(readable(caFile));
         }
         if (certificateFile != null && keyFile != null) {
-            CredentialChain own = CredentialChain.read(certificateFile, keyFile);
-            tls.keyManager(own.privateKey(), own.chain()).keyStoreType(KEY_STORE_TYPE);
+            tls.keyManager(ReloadingKeyManager.read(certificateFile, keyFile));
         }
         return builder.sslContext(tls.build()).build();
     }

@@ -34,11 +34,17 @@ public record CredentialChain(PrivateKey privateKey, List<X509Certificate> chain
     public static CredentialChain read(Path certificateFile, Path keyFile) throws IOException {
         PrivateKey key = PemKeys.readPrivateKey(keyFile);
         List<X509Certificate> chain = PemKeys.readCertificates(certificateFile);
-        if (!KeyPairs.belongTogether(key, chain.getFirst().getPublicKey())) {
+        CredentialChain read = new CredentialChain(key, chain);
+        if (!read.keyMatches()) {
             throw new IOException(
                     "the private key in " + keyFile + " does not match the certificate in " + certificateFile);
         }
-        return new CredentialChain(key, chain);
+        return read;
+    }
+
+    /** Whether the private key is that of the first certificate. */
+    public boolean keyMatches() {
+        return KeyPairs.belongTogether(privateKey, chain.getFirst().getPublicKey());
     }
 
     /** Shows only the subject, so that the key is never logged. */

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -72,6 +74,24 @@ public final class Reloaded<T> implements Supplier<T>, AutoCloseable {
         Reloaded<T> reloaded = new Reloaded<>(files, source, interval, info, warning);
         reloaded.watcher.start();
         return reloaded;
+    }
+
+    /**
+     * Like {@link #every}, but without a thread: the supplier checks the files when it is used, at most once per
+     * {@link #INTERVAL}. While one caller checks, the others get the previous value.
+     */
+    public static <T> Supplier<T> onUse(LongSupplier nanoTime, List<Path> files, Source<T> source,
+            Consumer<String> info, Consumer<String> warning) throws IOException {
+        Reloaded<T> reloaded = new Reloaded<>(files, source, INTERVAL, info, warning);
+        AtomicLong checked = new AtomicLong(nanoTime.getAsLong());
+        return () -> {
+            long before = checked.get();
+            long now = nanoTime.getAsLong();
+            if (now - before >= INTERVAL.toNanos() && checked.compareAndSet(before, now)) {
+                reloaded.refresh();
+            }
+            return reloaded.get();
+        };
     }
 
     private List<ByteBuffer> contents() throws IOException {

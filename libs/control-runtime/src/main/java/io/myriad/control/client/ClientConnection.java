@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientConnection(@Nullable Path kubeconfig, List<URI> servers) {
     /**
-     * Loads the kubeconfig or the in-cluster configuration.
+     * Loads the kubeconfig or the in-cluster configuration. Its credentials follow later changes of the files.
      *
      * @throws IOException if a file cannot be read
      * @throws IllegalArgumentException if it is invalid, or neither is available
      */
     public KubeConfig config() throws IOException {
-        return kubeconfig == null ? KubeConfig.inCluster(System.getenv()) : KubeConfig.read(kubeconfig);
+        return kubeconfig == null
+                ? KubeConfig.inCluster(System.getenv())
+                : KubeConfig.follow(kubeconfig, System::nanoTime);
     }
 }

@@ -4,21 +4,26 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.Reloaded;
 import io.myriad.files.TextFile;
 
 /**
@@ -42,6 +47,36 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
      */
     public static KubeConfig read(Path file) throws IOException {
         return read(file, System::nanoTime, InstantSource.system(), KubeConfig::reject);
+    }
+
+    /**
+     * Reads a service's kubeconfig file and follows its user's credentials, so that a renewed certificate or token is
+     * used without a restart. The server and the CAs stay those of the first read. Throws like {@link #read(Path)}.
+     */
+    static KubeConfig follow(Path file, LongSupplier nanoTime) throws IOException {
+        KubeConfig first = read(file);
+        if (!Files.isRegularFile(file)) {
+            return first; // a pipe can be read only once
+        }
+        Logger log = LoggerFactory.getLogger(KubeConfig.class);
+        AtomicBoolean started = new AtomicBoolean();
+        Supplier<Credentials> current = Reloaded.onUse(nanoTime, List.of(file),
+                () -> started.getAndSet(true) ? renewed(file) : read(file).credentials, log::info, log::warn);
+        return new KubeConfig(first.server, new Credentials(() -> current.get().identity().get(),
+                first.credentials.trust(), () -> current.get().bearerToken().get()), first.authorities);
+    }
+
+    /** Reads credentials to replace working ones. A file that is only partly written can be valid YAML. */
+    private static Credentials renewed(Path file) throws IOException {
+        Credentials credentials = read(file).credentials;
+        CredentialChain identity = credentials.identity().get();
+        if (identity == null && credentials.bearerToken().get() == null) {
+            throw new IOException("the user has neither a client certificate and key nor a token");
+        }
+        if (identity != null && !identity.keyMatches()) {
+            throw new IOException("the client key does not match the client certificate");
+        }
+        return credentials;
     }
 
     /**

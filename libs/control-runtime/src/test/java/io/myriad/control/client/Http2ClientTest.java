@@ -5,10 +5,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -301,6 +304,51 @@ class Http2ClientTest {
                 assertThat(shown(server, client)).isEqualTo(renewed.certificate());
             }
         }
+    }
+
+    /** The kubelet updates a Secret volume by replacing the link {@code ..data}. */
+    @Test
+    void aRenewedKubeconfigInASecretVolumeIsUsedWithoutARestart(@TempDir Path volume) throws Exception {
+        AtomicLong now = new AtomicLong();
+        Credential first = authority.issueClient("me", List.of());
+        Credential renewed = authority.issueClient("me", List.of());
+        try (ScriptedHttp2Server server = server("127.0.0.1", 100)) {
+            project(volume, kubeconfig(server, first.certificatePem(), first.privateKeyPem()));
+            KubeConfig config = KubeConfig.follow(
+                    Files.createSymbolicLink(volume.resolve("config"), Path.of("..data", "config")), now::get);
+            try (ApiClient client = client(ClientOptions.of(config, List.of(), "test").withConnections(1))) {
+                for (String unusable : List.of("{", kubeconfig(server, renewed.certificatePem(), ""),
+                        kubeconfig(server, renewed.certificatePem(), first.privateKeyPem()))) {
+                    project(volume, unusable);
+                    now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                    assertThat(shown(server, client)).isEqualTo(first.certificate());
+                }
+                project(volume, kubeconfig(server, renewed.certificatePem(), renewed.privateKeyPem()));
+                now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                assertThat(shown(server, client)).isEqualTo(renewed.certificate());
+            }
+        }
+    }
+
+    private String kubeconfig(ScriptedHttp2Server server, String certificate, String key) {
+        return """
+                clusters: [{name: c, cluster: {server: "%s", certificate-authority-data: "%s"}}]
+                users: [{name: u, user: {client-certificate-data: "%s", client-key-data: "%s"}}]
+                contexts: [{name: x, context: {cluster: c, user: u}}]
+                current-context: x
+                """.formatted(server.uri(), base64(authority.credential().certificatePem()), base64(certificate),
+                base64(key));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void project(Path volume, String kubeconfig) throws Exception {
+        Path version = Files.createTempDirectory(volume, "..version");
+        Files.writeString(version.resolve("config"), kubeconfig);
+        Files.move(Files.createSymbolicLink(volume.resolve("..data_tmp"), version.getFileName()),
+                volume.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static Object shown(ScriptedHttp2Server server, ApiClient client) throws Exception {
