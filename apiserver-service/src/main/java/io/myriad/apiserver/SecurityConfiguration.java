@@ -49,7 +49,7 @@ final class SecurityConfiguration {
 
     @Bean
     ServerCertificates certificates() {
-        return new ServerCertificates(options, clock);
+        return new ServerCertificates(options, clock, metrics);
     }
 
     @Bean
@@ -68,7 +68,8 @@ final class SecurityConfiguration {
         return new RbacAuthorizer(name -> {
             ServedResource served = catalog.state().served(name);
             if (served == null) {
-                throw new IllegalArgumentException("--authorization-mode=RBAC requires " + name);
+                throw new IllegalArgumentException("--authorization-mode=RBAC requires " + name.groupResource()
+                        + ", which --runtime-config disables: enable it there, or remove RBAC from the modes");
             }
             return new RbacAuthorizer.Source(served.storage(), served.form()::decode);
         });

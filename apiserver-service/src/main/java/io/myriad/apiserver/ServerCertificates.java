@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,21 +17,36 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.apiserver.http.transport.ServerTls;
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CertificateFiles;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
+import io.myriad.metrics.CertificateExpiry;
 
-/** The serving certificate and the client certificate authorities, reloaded when their files change. */
+/**
+ * The serving certificate and the client certificate authorities, reloaded when their files change. Also reports when
+ * these and the server's client certificates expire.
+ */
 final class ServerCertificates implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ServerCertificates.class);
 
     private final ApiserverOptions options;
     private final InstantSource clock;
+    private final CertificateFiles monitored;
     private final List<Reloaded<?>> followed = new ArrayList<>();
 
-    ServerCertificates(ApiserverOptions options, InstantSource clock) {
+    ServerCertificates(ApiserverOptions options, InstantSource clock, MeterRegistry metrics) {
         this.options = options;
         this.clock = clock;
+        this.monitored = new CertificateFiles(new CertificateExpiry(metrics)::report);
+        ApiserverOptions.FrontProxy proxy = options.authentication().frontProxy();
+        monitored.authorities("client-ca", options.authentication().clientCaFile())
+                .authorities("front-proxy-ca", proxy == null ? null : proxy.clientCaFile())
+                .credential("front-proxy-client", options.aggregation().certificate(), options.aggregation().key())
+                .credential("store-client", options.store().certFile(), options.store().keyFile())
+                .fixedAuthorities("store-ca", options.store().caFile())
+                .credential("kubelet-client", options.kubelets().certificate(), options.kubelets().key())
+                .fixedAuthorities("kubelet-ca", options.kubelets().authorities());
     }
 
     private <T> Reloaded<T> following(Reloaded<T> files) {
@@ -73,6 +89,10 @@ final class ServerCertificates implements AutoCloseable {
     private Supplier<SslContext> tls(Path certificate, Path key) throws IOException {
         Path clients = options.authentication().clientCaFile();
         List<ApiserverOptions.NamedCertificate> named = options.serving().namedCertificates();
+        monitored.credential("serving", certificate, key);
+        for (int i = 0; i < named.size(); i++) {
+            monitored.credential("sni-" + (i + 1), named.get(i).certFile(), named.get(i).keyFile());
+        }
         List<Path> files = new ArrayList<>(List.of(certificate, key));
         named.forEach(one -> files.addAll(List.of(one.certFile(), one.keyFile())));
         if (clients != null) {

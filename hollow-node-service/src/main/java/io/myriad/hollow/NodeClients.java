@@ -10,6 +10,8 @@ import io.micrometer.core.instrument.config.MeterFilter;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.KubeConfig;
+import io.myriad.control.component.ComponentCertificates;
 import io.myriad.control.informer.InformerFactory;
 
 /**
@@ -32,7 +34,9 @@ final class NodeClients implements AutoCloseable {
     private final Map<Integer, Own> own = new ConcurrentHashMap<>();
 
     NodeClients(HollowNodeOptions told, MeterRegistry registry) throws IOException {
-        this.options = ClientOptions.of(told.api().config(), told.api().servers(), USER_AGENT);
+        KubeConfig config = told.api().config();
+        ComponentCertificates.register(config, told.serving(), registry);
+        this.options = ClientOptions.of(config, told.api().servers(), USER_AGENT);
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
         this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)

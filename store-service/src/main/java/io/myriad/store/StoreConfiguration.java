@@ -30,6 +30,7 @@ public final class StoreConfiguration {
         } catch (IllegalArgumentException e) {
             throw new StoreStartException(String.valueOf(e.getMessage()));
         }
+        FileMetrics.register(options, registry);
         StoreService service = new StoreService(options, registry, metricsText);
         var _ = service.failed().thenAccept(reason -> {
             log.error("Store failed, exiting for restart: {}", reason);

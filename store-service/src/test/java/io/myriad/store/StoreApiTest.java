@@ -476,6 +476,7 @@ final class StoreApiTest {
         store.kv().put(put(prefix, ""));
         assertThat(page("/metrics")).contains("etcd_server_has_leader 1\n",
                 "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.001\"}",
+                "etcd_disk_backend_commit_duration_seconds_bucket{le=\"8.192\"}",
                 "grpc_server_handled_total{grpc_code=\"OK\",grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}");
     }
 

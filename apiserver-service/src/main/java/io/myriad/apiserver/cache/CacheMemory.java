@@ -52,6 +52,7 @@ final class CacheMemory {
         gauge(metrics, "objects", objects);
         gauge(metrics, "history", history);
         gauge(metrics, "loading", loading);
+        Gauge.builder("myriad_cache_objects_limit_bytes", () -> objectLimit).register(metrics);
         FunctionCounter.builder("myriad_cache_refused_writes", rejected, LongAdder::sum).register(metrics);
     }
 

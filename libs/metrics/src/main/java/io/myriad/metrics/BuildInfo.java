@@ -7,6 +7,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+
 /**
  * The build information in {@code kubernetes_build_info} and in the API server's {@code /version}.
  *
@@ -64,13 +67,11 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
         return dirty ? "dirty" : "clean";
     }
 
-    /** Appends the metric {@code kubernetes_build_info} in Prometheus' text format. */
-    void write(StringBuilder out) {
-        out.append(MetricCatalog.header("kubernetes_build_info"));
-        out.append("kubernetes_build_info{build_date=\"").append(date)
-                .append("\",compiler=\"").append(compiler).append("\",git_commit=\"").append(commit)
-                .append("\",git_tree_state=\"").append(treeState()).append("\",git_version=\"").append(VERSION)
-                .append("\",go_version=\"\",major=\"").append(MAJOR).append("\",minor=\"").append(MINOR)
-                .append("\",platform=\"").append(platform).append("\"} 1\n");
+    /** Registers {@code kubernetes_build_info}. The dots in the meter's name make Micrometer keep the suffix. */
+    public void register(MeterRegistry registry) {
+        Gauge.builder("kubernetes_build_info".replace('_', '.'), () -> 1)
+                .tags("build_date", date, "compiler", compiler, "git_commit", commit, "git_tree_state", treeState(),
+                        "git_version", VERSION, "go_version", "", "major", MAJOR, "minor", MINOR, "platform", platform)
+                .register(registry);
     }
 }

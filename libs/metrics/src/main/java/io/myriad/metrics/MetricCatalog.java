@@ -36,6 +36,11 @@ public final class MetricCatalog {
         return List.copyOf(METRICS.values());
     }
 
+    /** Returns the metric that has this name on {@code /metrics}, or null. */
+    public static @Nullable Metric named(String name) {
+        return METRICS.get(name);
+    }
+
     /** Returns a filter that gives each meter its help text. Meters that are not in the table remain unchanged. */
     public static MeterFilter descriptions() {
         return new MeterFilter() {
@@ -58,7 +63,7 @@ public final class MetricCatalog {
 
     /** The name of a meter may lack the suffix that the Prometheus registry appends. */
     private static @Nullable Metric find(Meter.Id id) {
-        String name = id.getName();
+        String name = id.getName().replace('.', '_');
         String suffixed = switch (id.getType()) {
             case COUNTER -> name.replace(MetricsText.COUNTED, "") + "_total";
             case TIMER -> name + "_seconds";

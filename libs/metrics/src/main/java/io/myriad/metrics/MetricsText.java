@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The response to {@code /metrics}: the metrics of a registry, followed by the process metrics and build information of
- * upstream's components. Bucket bounds and quantiles are formatted as in Go, because Prometheus rules compare them as
- * text. Thread-safe.
+ * The response to {@code /metrics}: the metrics of a registry under upstream's names. Bucket bounds and quantiles are
+ * formatted as in Go, because Prometheus rules compare them as text. Thread-safe.
  *
  * @param scrape returns the registry's content in Prometheus' text format
  */
@@ -31,22 +30,18 @@ public record MetricsText(Supplier<String> scrape) implements Supplier<String> {
     /** Go formats numbers of at least a million, and those below 0.0001, with an exponent. */
     private static final int LARGE_EXPONENT = 6;
     private static final int SMALL_EXPONENT = -4;
-    private static final BuildInfo BUILT = BuildInfo.read();
 
     @Override
     public String get() {
         // Some of upstream's older counters end in _count, and the registry adds a suffix to every counter.
-        StringBuilder text = withGoNumbers(scrape.get().replace("_count_total", "_count")
-                .replace(COUNTED + "_total", "_total"));
-        ProcessMetrics.read().write(text);
-        BUILT.write(text);
-        return text.toString();
+        return withGoNumbers(scrape.get().replace("_count_total", "_count")
+                .replace(COUNTED + "_total", "_total")).toString();
     }
 
     /** Reformats bounds and quantiles. A regular expression would take ten times as long for megabytes of text. */
     private static StringBuilder withGoNumbers(String text) {
         Map<String, String> written = new HashMap<>();
-        StringBuilder result = new StringBuilder(text.length() + 4096);
+        StringBuilder result = new StringBuilder(text.length());
         int copied = 0;
         for (int at = text.indexOf(BOUND); at >= 0; at = text.indexOf(BOUND, at + 1)) {
             int from = at + BOUND.length();

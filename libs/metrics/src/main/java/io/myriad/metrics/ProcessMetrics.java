@@ -2,67 +2,68 @@ package io.myriad.metrics;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 
-/**
- * Process metrics from the operating system. An unavailable value is -1 and is not written.
- *
- * @param cpuSeconds user and system CPU time
- * @param residentBytes resident memory
- * @param virtualBytes reserved address space
- * @param openFiles open file descriptors
- * @param filesMax the limit on file descriptors
- */
-public record ProcessMetrics(double cpuSeconds, long residentBytes, long virtualBytes, long openFiles, long filesMax) {
-    private static final Path MEMORY = Path.of("/proc/self/status");
+/** Upstream's process metrics, and the heap's limit and live size in a form that is the same for all collectors. */
+public final class ProcessMetrics {
+    private static final Path STATUS = Path.of("/proc/self/status");
     private static final double NANOS = 1e9;
     private static final long KIBIBYTE = 1024;
 
-    /** Reads the current values. */
-    public static ProcessMetrics read() {
-        double cpu = -1;
-        long open = -1;
-        long max = -1;
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-            cpu = system.getProcessCpuTime() / NANOS;
-            open = system.getOpenFileDescriptorCount();
-            max = system.getMaxFileDescriptorCount();
+    private ProcessMetrics() {}
+
+    /** Registers the metrics. Resident and virtual memory are available on Linux only. */
+    public static void register(MeterRegistry registry) {
+        Runtime runtime = Runtime.getRuntime();
+        FunctionCounter.builder("process_cpu_seconds_total", runtime,
+                _ -> system(UnixOperatingSystemMXBean::getProcessCpuTime) / NANOS).register(registry);
+        Gauge.builder("process_open_fds", () -> system(UnixOperatingSystemMXBean::getOpenFileDescriptorCount))
+                .register(registry);
+        Gauge.builder("process_max_fds", () -> system(UnixOperatingSystemMXBean::getMaxFileDescriptorCount))
+                .register(registry);
+        if (Files.isReadable(STATUS)) {
+            Gauge.builder("process_resident_memory_bytes", () -> memory("VmRSS:")).register(registry);
+            Gauge.builder("process_virtual_memory_bytes", () -> memory("VmSize:")).register(registry);
         }
-        String status;
+        Gauge.builder("myriad_heap_limit_bytes", runtime::maxMemory).register(registry);
+        Gauge.builder("myriad_heap_live_bytes", ProcessMetrics::liveBytes).register(registry);
+    }
+
+    private static double system(ToLongFunction<UnixOperatingSystemMXBean> value) {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? (double) value.applyAsLong(system)
+                : Double.NaN;
+    }
+
+    private static double memory(String key) {
         try {
-            status = Files.readString(MEMORY);
-        } catch (IOException notLinux) {
-            status = "";
+            return kibibytes(Files.readString(STATUS), key);
+        } catch (IOException e) {
+            return Double.NaN;
         }
-        return new ProcessMetrics(cpu, kibibytes(status, "VmRSS:"), kibibytes(status, "VmSize:"), open, max);
     }
 
     /** The value of a line like {@code VmRSS: 1234 kB}, in bytes. */
-    static long kibibytes(String status, String key) {
+    static double kibibytes(String status, String key) {
         return status.lines().filter(line -> line.startsWith(key)).findFirst()
-                .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBIBYTE).orElse(-1L);
+                .map(line -> Double.parseDouble(line.replaceAll("\\D", "")) * KIBIBYTE).orElse(Double.NaN);
     }
 
-    /** Appends the available values in Prometheus' text format, under upstream's names. */
-    public void write(StringBuilder out) {
-        sample(out, "process_cpu_seconds_total",
-                cpuSeconds < 0 ? "" : Double.toString(cpuSeconds));
-        sample(out, "process_resident_memory_bytes", whole(residentBytes));
-        sample(out, "process_virtual_memory_bytes", whole(virtualBytes));
-        sample(out, "process_open_fds", whole(openFiles));
-        sample(out, "process_max_fds", whole(filesMax));
-    }
-
-    private static String whole(long value) {
-        return value < 0 ? "" : Long.toString(value);
-    }
-
-    private static void sample(StringBuilder out, String name, String value) {
-        if (!value.isEmpty()) {
-            out.append(MetricCatalog.header(name)).append(name).append(' ').append(value).append('\n');
-        }
+    /** The sum of what each heap pool held after its last collection. */
+    private static long liveBytes() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP)
+                .map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed)
+                .sum();
     }
 }

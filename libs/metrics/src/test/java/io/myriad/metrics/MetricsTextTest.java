@@ -67,24 +67,13 @@ class MetricsTextTest {
     }
 
     @Test
-    void saysWhatWasBuilt() {
-        assertThat(new MetricsText(() -> "").get()).containsPattern(
-                "(?m)^kubernetes_build_info\\{.*git_version=\"v1.*major=\"1\",minor=\"\\d+\",platform=.*} 1$");
+    void platformsHaveTheNamesOfGo() {
         assertThat(BuildInfo.platform("Mac OS X", "aarch64")).isEqualTo("darwin/arm64");
         assertThat(BuildInfo.platform("Linux", "x86_64")).isEqualTo("linux/amd64");
     }
 
     @Test
-    void addsTheProcess() {
-        assertThat(new MetricsText(() -> "").get()).containsPattern("(?m)^process_cpu_seconds_total [0-9.E]+$");
-    }
-
-    @Test
-    void readsMemoryAndLeavesOutWhatIsNotKnown() {
+    void readsMemory() {
         assertThat(ProcessMetrics.kibibytes("Name:\tjava\nVmRSS:\t   12 kB\n", "VmRSS:")).isEqualTo(12 * 1024);
-        StringBuilder text = new StringBuilder();
-        new ProcessMetrics(1.5, -1, -1, 3, -1).write(text);
-        assertThat(text.toString().lines().filter(line -> !line.startsWith("#")))
-                .containsExactly("process_cpu_seconds_total 1.5", "process_open_fds 3");
     }
 }

@@ -8,8 +8,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.myriad.metrics.BuildInfo;
 import io.myriad.metrics.MetricCatalog;
 import io.myriad.metrics.MetricsText;
+import io.myriad.metrics.ProcessMetrics;
 
 /**
  * The beans that every service needs, with or without auto-configuration. The configuration of each service imports it.
@@ -23,16 +25,19 @@ public final class ServiceConfiguration {
 
     /** @param process the metrics of the JVM, if the service shares it with others */
     @Bean
-    PrometheusRegistry prometheusRegistry(ObjectProvider<SharedMetrics> process) {
+    UpstreamNames prometheusRegistry(ObjectProvider<SharedMetrics> process) {
         SharedMetrics shared = process.getIfAvailable();
-        return shared == null ? new PrometheusRegistry() : shared.newServiceRegistry();
+        return new UpstreamNames(shared == null ? new PrometheusRegistry() : shared.newServiceRegistry());
     }
 
     /** Declared here because {@code /metrics} on the secure port needs it even if the Actuator's export is off. */
     @Bean
-    PrometheusMeterRegistry prometheusMeterRegistry(PrometheusRegistry registry) {
-        PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry, Clock.SYSTEM);
+    PrometheusMeterRegistry prometheusMeterRegistry(UpstreamNames registry) {
+        PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.meters(),
+                Clock.SYSTEM);
         meters.config().meterFilter(MetricCatalog.descriptions());
+        ProcessMetrics.register(meters);
+        BuildInfo.read().register(meters);
         return meters;
     }
 

@@ -47,6 +47,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
     private final Context.CancellableContext context;
     private final RequestReader requests;
     private final boolean answersOnce;
+    private final long startNanos = System.nanoTime();
 
     // Accessed by the responding thread.
     private @Nullable Http2Headers head;
@@ -205,7 +206,14 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         } finally {
             context.detach(previous);
         }
-        tracer.streamClosed(why);
+        trace(why);
+    }
+
+    private void trace(Status status) {
+        tracer.streamClosed(status);
+        if (tracer instanceof CallTimer timer) {
+            timer.callTook(System.nanoTime() - startNanos);
+        }
     }
 
     /**
@@ -349,7 +357,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
                 context.detach(previous);
             }
             context.cancel(null);
-            tracer.streamClosed(outcome);
+            trace(outcome);
         }
         connection.end(stream);
     }

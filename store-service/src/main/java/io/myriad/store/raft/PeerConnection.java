@@ -43,6 +43,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     private final PeerTransport transport;
     private final Channel channel;
+    private final String member;
     private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicInteger nextRequest = new AtomicInteger();
     /** Time of the last read, or of connecting. Accessed on the event loop. */
@@ -53,9 +54,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     private record Pending(InvokeCallback callback, long timeoutMillis, long deadlineNanos) {}
 
-    PeerConnection(PeerTransport transport, Channel channel) {
+    /** @param member the hexadecimal ID of the other side; empty for an accepted connection, which only responds */
+    PeerConnection(PeerTransport transport, Channel channel, String member) {
         this.transport = transport;
         this.channel = channel;
+        this.member = member;
     }
 
     /** Restricts the other side to one request type. Called on the event loop. */
@@ -126,9 +129,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
      * response.
      */
     void ask(byte kind, byte[] body, Consumer<byte @Nullable []> answer, long timeoutMillis) {
+        long start = System.nanoTime();
         request(new PeerMessages.Call(kind, body), new InvokeCallback() {
             @Override
             public void complete(@Nullable Object result, @Nullable Throwable error) {
+                if (kind == PeerTransport.REMOVED && result != null) {
+                    transport.observer().roundTrip(member, System.nanoTime() - start);
+                }
                 answer.accept(result instanceof PeerMessages.Response given ? given.body() : null);
             }
 
@@ -149,6 +156,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private void fail(int number, Throwable cause) {
         Pending request = pending.remove(number);
         if (request != null) {
+            transport.observer().sendFailed(member);
             complete(request.callback, null, cause);
         }
     }

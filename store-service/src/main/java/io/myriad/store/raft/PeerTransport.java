@@ -66,6 +66,11 @@ public final class PeerTransport implements AutoCloseable {
 
     /** The member list request, the only one allowed without the cluster ID. */
     public static final byte MEMBERS = 4;
+    /**
+     * The request whether a member was removed. All members send it to each other every two seconds and answer it on
+     * the event loop, so it also measures the round-trip time.
+     */
+    public static final byte REMOVED = 5;
 
     static final long UNKNOWN_CLUSTER = 0;
     private static final long PREAMBLE = 0x4D59524941440001L;
@@ -106,6 +111,7 @@ public final class PeerTransport implements AutoCloseable {
     private final Map<Endpoint, InetSocketAddress> addresses = new ConcurrentHashMap<>();
     private final PeerAddresses names;
     private volatile @Nullable CallHandler calls;
+    private volatile PeerObserver observer = PeerObserver.NONE;
     private volatile boolean closed;
 
     /** Handles the store's own requests from other members. Called on an event loop. */
@@ -167,7 +173,7 @@ public final class PeerTransport implements AutoCloseable {
                             channel.pipeline().addLast(serverTls.newHandler(channel.alloc()));
                         }
                         channel.pipeline().addLast(new PreambleReader());
-                        addConnection(channel);
+                        addConnection(channel, "");
                     }
                 });
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
@@ -180,9 +186,9 @@ public final class PeerTransport implements AutoCloseable {
         open.add(bound.channel());
     }
 
-    private PeerConnection addConnection(Channel channel) {
+    private PeerConnection addConnection(Channel channel, String member) {
         open.add(channel);
-        PeerConnection connection = new PeerConnection(this, channel);
+        PeerConnection connection = new PeerConnection(this, channel, member);
         channel.config().setWriteBufferHighWaterMark(WRITE_BUFFER_HIGH_BYTES);
         channel.pipeline().addLast(
                 new LengthFieldBasedFrameDecoder(PeerConnection.MAX_FRAME_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
@@ -264,10 +270,17 @@ public final class PeerTransport implements AutoCloseable {
         PeerConnection existing = connection(endpoint, true);
         ChannelFuture future = outgoing.get(endpoint);
         if (existing != null || future == null) {
-            then.accept(existing);
+            then.accept(counted(endpoint, existing));
         } else {
-            future.addListener(connected -> then.accept(connection(endpoint, false)));
+            future.addListener(connected -> then.accept(counted(endpoint, connection(endpoint, false))));
         }
+    }
+
+    private @Nullable PeerConnection counted(Endpoint endpoint, @Nullable PeerConnection connection) {
+        if (connection == null) {
+            observer.sendFailed(endpoint.getIp());
+        }
+        return connection;
     }
 
     /** Returns the connection to a member, connecting and waiting if necessary. Must not be called on an event loop. */
@@ -300,7 +313,7 @@ public final class PeerTransport implements AutoCloseable {
                                         clientTls.newHandler(channel.alloc(), address.getHostString(),
                                                 address.getPort()));
                             }
-                            addConnection(channel);
+                            addConnection(channel, endpoint.getIp());
                         }
                     });
             if (from != null) {
@@ -420,6 +433,15 @@ public final class PeerTransport implements AutoCloseable {
 
         @Override
         public String getRemoteAddress() { return connection.remoteAddress(); }
+    }
+
+    /** Sets the receiver of round-trip times and send failures. */
+    public void observe(PeerObserver receiver) {
+        observer = receiver;
+    }
+
+    PeerObserver observer() {
+        return observer;
     }
 
     void sent(int bytes) {

@@ -6,6 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ public final class StateCheckpoint implements AutoCloseable {
      * earlier captures.
      */
     private volatile int generation;
+    private volatile LongConsumer commitNanos = nanos -> {};
     private RemovedVersions removed = new RemovedVersions();
 
     /** Opens a page file, creating an empty one if it does not exist. */
@@ -198,7 +200,7 @@ public final class StateCheckpoint implements AutoCloseable {
                     put(transaction);
                     values.flush();
                     Failpoint.BEFORE_COMMIT.hit();
-                    transaction.commit(appliedIndex, appliedTerm);
+                    commit(transaction);
                     Failpoint.AFTER_COMMIT.hit();
                     measure(source.footprint().keyValueBytes());
                 } catch (IOException | RuntimeException e) {
@@ -211,6 +213,12 @@ public final class StateCheckpoint implements AutoCloseable {
             keptRevision = source.revision();
             source.evict();
             values.deleted(taken);
+        }
+
+        private void commit(PageTransaction transaction) throws IOException {
+            long start = System.nanoTime() - restedNanos();
+            transaction.commit(appliedIndex, appliedTerm);
+            commitNanos.accept(System.nanoTime() - restedNanos() - start);
         }
 
         private void put(PageTransaction transaction) throws IOException {
@@ -471,6 +479,11 @@ public final class StateCheckpoint implements AutoCloseable {
         try (PageReader reader = file.read()) {
             StateExport.write(reader, values, target);
         }
+    }
+
+    /** Sets a listener for the duration of each checkpoint's commit, without its pauses in favour of the Raft log. */
+    public void onCommit(LongConsumer nanos) {
+        commitNanos = nanos;
     }
 
     /** See {@link PageFile#restedNanos}. May be called from any thread. */

@@ -4,9 +4,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -61,6 +63,42 @@ final class PeerTransportTest {
             assertThat(answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).containsExactly(5);
         } finally {
             mayEnd.countDown();
+        }
+    }
+
+    @Test
+    void roundTripsAndFailuresAreReportedForEachMember() throws Exception {
+        BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+        try (PeerTransport follower = new PeerTransport(CLUSTER, null, null);
+                PeerTransport leader = new PeerTransport(CLUSTER, null, null)) {
+            leader.observe(new PeerObserver() {
+                @Override
+                public void roundTrip(String member, long nanos) {
+                    seen.add("answered " + member + " " + (nanos > 0));
+                }
+
+                @Override
+                public void sendFailed(String member) {
+                    seen.add("failed " + member);
+                }
+            });
+            follower.onCall((kind, body, answer) -> {
+                if (kind == PeerTransport.REMOVED) {
+                    answer.accept(body);
+                }
+            });
+            InetSocketAddress address = freeAddress();
+            follower.listen(address, null);
+            leader.locate(FOLLOWER, address);
+            PeerConnection connection = Objects
+                    .requireNonNull(leader.awaitConnection(RaftGroup.peerOf(FOLLOWER).getEndpoint()));
+
+            connection.ask(PeerTransport.REMOVED, new byte[0], answer -> {}, PATIENCE_MILLIS);
+            assertThat(seen.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("answered 1 true");
+            connection.ask(QUESTION, new byte[0], answer -> {}, 1);
+            assertThat(seen.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("failed 1");
+            leader.whenConnected(RaftGroup.peerOf(GONE).getEndpoint(), none -> {});
+            assertThat(seen.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("failed 2");
         }
     }
 

@@ -82,6 +82,10 @@ public final class MeterRequestMetrics implements RequestMetrics {
                 .tag("request_kind", "readOnly").register(registry);
         Gauge.builder("apiserver_current_inflight_requests", writing, AtomicInteger::get)
                 .tag("request_kind", "mutating").register(registry);
+        // These start at zero, so that rules can tell a healthy server from a missing metric.
+        termination(new Key("GET", NO_RESOURCE, "", "", "", 429));
+        dropped("readOnly");
+        dropped("mutating");
         catalog.onDeletion(this::forget);
     }
 
@@ -252,13 +256,19 @@ public final class MeterRequestMetrics implements RequestMetrics {
 
     @Override
     public void terminated(HttpCall call, RequestInfo info, int code) {
-        terminations.computeIfAbsent(key(call, info, code),
-                key -> registry.counter("apiserver_request_terminations_total",
-                        key.tags().and("code", Integer.toString(key.code))))
-                .increment();
+        termination(key(call, info, code)).increment();
         if (code == 429) {
-            dropped.computeIfAbsent(isReading(info) ? "readOnly" : "mutating",
-                    kind -> registry.counter("apiserver_dropped_requests_total", "request_kind", kind)).increment();
+            dropped(isReading(info) ? "readOnly" : "mutating").increment();
         }
+    }
+
+    private Counter termination(Key request) {
+        return terminations.computeIfAbsent(request, key -> registry.counter("apiserver_request_terminations_total",
+                key.tags().and("code", Integer.toString(key.code))));
+    }
+
+    private Counter dropped(String requestKind) {
+        return dropped.computeIfAbsent(requestKind,
+                kind -> registry.counter("apiserver_dropped_requests_total", "request_kind", kind));
     }
 }

@@ -124,6 +124,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.settings = settings;
         this.metricsText = metricsText;
         this.kubeConfig = settings.api().config();
+        ComponentCertificates.register(kubeConfig, settings.serving(), registry);
         ClientOptions options = ClientOptions.of(kubeConfig, settings.api().servers(), settings.userAgent());
         this.client = ApiClient.create(options, registry);
         // A separate client, so that lease renewals never queue behind other requests.

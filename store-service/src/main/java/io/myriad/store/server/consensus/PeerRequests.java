@@ -11,7 +11,7 @@ public final class PeerRequests {
     /** Asks for the list of members. */
     public static final byte MEMBERS = PeerTransport.MEMBERS;
     /** Asks whether a member was removed. */
-    public static final byte REMOVED = 5;
+    public static final byte REMOVED = PeerTransport.REMOVED;
     /** Asks for the applied index. */
     public static final byte APPLIED = 6;
     /** Forwards a membership change to the leader. */

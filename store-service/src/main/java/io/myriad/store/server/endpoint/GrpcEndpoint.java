@@ -153,7 +153,7 @@ public final class GrpcEndpoint implements AutoCloseable {
             StoreMetrics metrics) throws IOException {
         return InProcessServerBuilder.forName(name).directExecutor().addServices(services)
                 .maxInboundMessageSize(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES)
-                .addStreamTracerFactory(metrics.tracer()).build().start();
+                .addStreamTracerFactory(metrics.inProcessTracer()).build().start();
     }
 
     private Channel bind(Listen listen, Listener clients) throws IOException {

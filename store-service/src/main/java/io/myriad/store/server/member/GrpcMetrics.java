@@ -1,8 +1,11 @@
 package io.myriad.store.server.member;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -11,12 +14,17 @@ import io.grpc.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts gRPC calls, messages and bytes under etcd's names. Thread-safe. */
+import io.myriad.store.grpc.CallTimer;
+
+/** Counts and times gRPC calls, and counts their messages and bytes, under etcd's names. Thread-safe. */
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
     private static final Logger log = LoggerFactory.getLogger(GrpcMetrics.class);
+    private static final Duration[] HANDLING = LongStream.of(5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000)
+            .mapToObj(Duration::ofMillis).toArray(Duration[]::new);
 
     private final MeterRegistry registry;
     private final Counter receivedBytes;
@@ -31,7 +39,24 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
-        MethodTracer method = methods.computeIfAbsent(fullMethodName, MethodTracer::new);
+        return start(fullMethodName);
+    }
+
+    /** Returns the tracers for gRPC's own in-process server, which does not know {@link CallTimer}. */
+    ServerStreamTracer.Factory inProcess() {
+        return new ServerStreamTracer.Factory() {
+            @Override
+            public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
+                return new CallTracer(start(fullMethodName));
+            }
+        };
+    }
+
+    private MethodTracer start(String fullMethodName) {
+        MethodTracer method = methods.get(fullMethodName);
+        if (method == null) {
+            method = methods.computeIfAbsent(fullMethodName, MethodTracer::new);
+        }
         method.started.increment();
         return method;
     }
@@ -49,12 +74,13 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     }
 
     /** The counters of one method. All its calls share the tracer, so that a call allocates nothing here. */
-    private final class MethodTracer extends ServerStreamTracer {
+    private final class MethodTracer extends ServerStreamTracer implements CallTimer {
         private final String name;
         private final Tags tags;
         private final Counter started;
         private final Counter received;
         private final Counter sent;
+        private final Timer handling;
         private final Map<Status.Code, Counter> handled = new ConcurrentHashMap<>();
 
         MethodTracer(String fullMethodName) {
@@ -65,6 +91,8 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
             started = registry.counter("grpc_server_started_total", tags);
             received = registry.counter("grpc_server_msg_received_total", tags);
             sent = registry.counter("grpc_server_msg_sent_total", tags);
+            handling = Timer.builder("grpc_server_handling_seconds").tags(tags).serviceLevelObjectives(HANDLING)
+                    .register(registry);
         }
 
         private static String typeOf(String method) {
@@ -80,9 +108,18 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
             if (log.isDebugEnabled()) {
                 log.debug("{} finished with {}", name, status.getCode());
             }
-            handled.computeIfAbsent(status.getCode(),
-                    code -> registry.counter("grpc_server_handled_total", tags.and("grpc_code", goName(code))))
-                    .increment();
+            Counter counter = handled.get(status.getCode());
+            if (counter == null) {
+                counter = registry.counter("grpc_server_handled_total",
+                        tags.and("grpc_code", goName(status.getCode())));
+                handled.put(status.getCode(), counter);
+            }
+            counter.increment();
+        }
+
+        @Override
+        public void callTook(long nanos) {
+            handling.record(nanos, TimeUnit.NANOSECONDS);
         }
 
         @Override
@@ -103,6 +140,42 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
         @Override
         public void outboundWireSize(long bytes) {
             sentBytes.increment((double) bytes);
+        }
+    }
+
+    /** Keeps the start time of one call, and passes all events on to the tracer of its method. */
+    private static final class CallTracer extends ServerStreamTracer {
+        private final MethodTracer method;
+        private final long startNanos = System.nanoTime();
+
+        CallTracer(MethodTracer method) {
+            this.method = method;
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            method.streamClosed(status);
+            method.callTook(System.nanoTime() - startNanos);
+        }
+
+        @Override
+        public void inboundMessage(int number) {
+            method.inboundMessage(number);
+        }
+
+        @Override
+        public void outboundMessage(int number) {
+            method.outboundMessage(number);
+        }
+
+        @Override
+        public void inboundWireSize(long bytes) {
+            method.inboundWireSize(bytes);
+        }
+
+        @Override
+        public void outboundWireSize(long bytes) {
+            method.outboundWireSize(bytes);
         }
     }
 }

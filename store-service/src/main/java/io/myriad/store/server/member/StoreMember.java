@@ -159,7 +159,7 @@ public final class StoreMember implements AutoCloseable {
         this.internal = new InternalRequests(bootstrap, machine, reads, this::propose, this::isClosed);
         this.transfer = new LeadershipTransfer(log, requestTimeoutNanos, nanoTime);
         this.quota = new SpaceQuota(options.space().quotaBytes(),
-                HeapShare.STORE_STATE.bytes() + HeapShare.STORE_UNSAVED.bytes(), bootstrap.self().id(),
+                memoryLimitBytes(), bootstrap.self().id(),
                 machine.alarms(), this::propose);
         LeaseCheckpoints leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
         this.leaseCalls = new LeaseCalls(log, log::askLeader, leaderRequests,
@@ -278,6 +278,11 @@ public final class StoreMember implements AutoCloseable {
     /** Approximate size of the state in memory. */
     public long memoryBytes() {
         return footprint().memoryBytes(machine.savedBytes());
+    }
+
+    /** The limit of {@link #memoryBytes}, at which writes that add data are rejected. */
+    static long memoryLimitBytes() {
+        return HeapShare.STORE_STATE.bytes() + HeapShare.STORE_UNSAVED.bytes();
     }
 
     /** Total time that writes were delayed by a checkpoint because memory was nearly full. */

@@ -23,7 +23,7 @@ import io.myriad.store.state.OperationCounts;
  * The store's metrics, with etcd's names, labels and bucket bounds. Those that do not apply to this store are omitted.
  */
 public final class StoreMetrics {
-    private static final int FSYNC_BUCKETS = 14;
+    private static final Duration[] DISK = doubling(Duration.ofMillis(1), 14);
 
     private final MeterRegistry registry;
     private final Supplier<String> scrape;
@@ -34,13 +34,17 @@ public final class StoreMetrics {
     public StoreMetrics(MeterRegistry registry, Supplier<String> scrape) {
         this.registry = registry;
         this.scrape = scrape;
-        this.fsyncs = Timer.builder("etcd_disk_wal_fsync_duration_seconds").serviceLevelObjectives(
-                IntStream.range(0, FSYNC_BUCKETS).mapToObj(i -> Duration.ofMillis(1L << i)).toArray(Duration[]::new))
+        this.fsyncs = Timer.builder("etcd_disk_wal_fsync_duration_seconds").serviceLevelObjectives(DISK)
                 .register(registry);
         this.calls = new GrpcMetrics(registry);
         for (HeapShare share : HeapShare.values()) {
             gauge("myriad_heap_share_bytes", share::bytes, "share", share.label());
         }
+    }
+
+    /** Returns bucket bounds of which each is twice the previous one. */
+    static Duration[] doubling(Duration first, int count) {
+        return IntStream.range(0, count).mapToObj(i -> first.multipliedBy(1L << i)).toArray(Duration[]::new);
     }
 
     public MeterRegistry registry() {
@@ -55,6 +59,11 @@ public final class StoreMetrics {
     /** Counts gRPC calls and bytes. */
     public ServerStreamTracer.Factory tracer() {
         return calls;
+    }
+
+    /** Like {@link #tracer}, for gRPC's in-process server. */
+    public ServerStreamTracer.Factory inProcessTracer() {
+        return calls.inProcess();
     }
 
     /** The response to {@code /metrics}. */
@@ -73,6 +82,7 @@ public final class StoreMetrics {
     public void register(PeerTransport peers) {
         counter("etcd_network_peer_sent_bytes_total", peers, PeerTransport::sentBytes);
         counter("etcd_network_peer_received_bytes_total", peers, PeerTransport::receivedBytes);
+        peers.observe(new PeerMetrics(registry));
     }
 
     private void registerCluster(StoreMember member) {
@@ -111,7 +121,11 @@ public final class StoreMetrics {
         gauge("etcd_mvcc_db_total_size_in_bytes", () -> member.databaseSize().fileBytes());
         gauge("etcd_mvcc_db_total_size_in_use_in_bytes", () -> member.databaseSize().usedBytes());
         gauge("etcd_server_quota_backend_bytes", () -> member.options().space().quotaBytes());
+        Timer commits = Timer.builder("etcd_disk_backend_commit_duration_seconds").serviceLevelObjectives(DISK)
+                .register(registry);
+        member.checkpoint().onCommit(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
         gauge("myriad_memory_bytes", member::memoryBytes);
+        gauge("myriad_memory_limit_bytes", StoreMember::memoryLimitBytes);
         gauge("myriad_compaction_waiting_versions", () -> member.machine().versionsToRemove());
         gauge("myriad_log_unused_files", () -> member.log().unusedFiles());
         ValueCacheStats values = member.machine().valueFigures();
