@@ -5,10 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
@@ -16,38 +12,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The Grafana dashboards of this checkout. */
 final class Dashboards {
-    private static final Pattern GROUPING = Pattern.compile("\\b(by|without)\\s*\\([^)]*\\)");
-    private static final Pattern SELECTOR = Pattern.compile("\\{[^}]*\\}|\\[[^\\]]*\\]");
-    private static final Pattern NAME = Pattern.compile("\\b[a-z][a-z0-9_]*\\b(?!\\s*\\()");
-    private static final Set<String> WORDS = Set.of("or", "and", "unless");
+    /** The most lines that a panel may draw. */
+    static final int MAX_LINES = 10;
 
     private Dashboards() {}
-
-    /** A query of a panel. */
-    record Query(String dashboard, String panel, String expression) {
-        /** The names of the metrics in it. */
-        Set<String> metrics() {
-            String bare = SELECTOR.matcher(GROUPING.matcher(expression).replaceAll("")).replaceAll("");
-            Set<String> names = new TreeSet<>();
-            Matcher matcher = NAME.matcher(bare);
-            while (matcher.find()) {
-                if (!WORDS.contains(matcher.group())) {
-                    names.add(matcher.group());
-                }
-            }
-            return names;
-        }
-
-        /** As Grafana would send it: all instances of a release without a name, rates over a time that holds a few scrapes. */
-        String filled(String interval) {
-            return expression.replace("$__rate_interval", interval).replace("$instance", ".*").replace("$release", "");
-        }
-
-        @Override
-        public String toString() {
-            return dashboard + ": " + panel + ": " + expression;
-        }
-    }
 
     static Path directory() {
         return MyriadCommand.checkout().resolve("observability").resolve("dashboards");
@@ -64,16 +32,23 @@ final class Dashboards {
         return dashboards;
     }
 
+    /** The panels of a dashboard, without its rows. */
+    static List<JsonNode> panels(JsonNode dashboard) {
+        return dashboard.path("panels").valueStream().filter(panel -> !panel.path("type").asString().equals("row"))
+                .toList();
+    }
+
+    static List<Query> queries(JsonNode dashboard, JsonNode panel) {
+        return panel.path("targets").valueStream()
+                .map(target -> new Query(dashboard.path("title").asString(), panel.path("title").asString(),
+                        target.path("expr").asString(), target.path("legendFormat").asString()))
+                .toList();
+    }
+
+    /** The queries of all panels. */
     static List<Query> queries() throws IOException {
-        List<Query> queries = new ArrayList<>();
-        for (JsonNode dashboard : all()) {
-            for (JsonNode panel : dashboard.path("panels")) {
-                for (JsonNode target : panel.path("targets")) {
-                    queries.add(new Query(dashboard.path("title").asString(), panel.path("title").asString(),
-                            target.path("expr").asString()));
-                }
-            }
-        }
-        return queries;
+        return all().stream()
+                .flatMap(dashboard -> panels(dashboard).stream().flatMap(panel -> queries(dashboard, panel).stream()))
+                .toList();
     }
 }

@@ -37,11 +37,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OperationsTest {
     private static final String NAME = "operations";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    /** Prometheus' own, and what only a store of several members has. */
-    private static final Set<String> ELSEWHERE = Set.of("up", "etcd_network_peer_sent_bytes_total",
-            "etcd_network_peer_received_bytes_total");
-    /** What is there from the first failure on. */
-    private static final Set<String> FAILURES = Set.of("apiserver_dropped_requests_total", "etcd_request_errors_total");
     /** The metrics that Micrometer and Spring Boot register. */
     private static final Pattern LIBRARY_METRICS = Pattern
             .compile("(jvm|process|system|disk|executor|logback|application|http_server|reactor|spring)_");
@@ -103,7 +98,7 @@ class OperationsTest {
         system = new RunningSystem(myriad, NAME);
         try (KubernetesClient client = system.client()) {
             silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            String measured = Files.readString(Path.of("src/test/resources/measured.yaml")).replace("PORT",
+            String measured = Files.readString(MyriadCommand.checkout().resolve("tests/system-tests/src/test/resources/measured.yaml")).replace("PORT",
                     Integer.toString(silent.getLocalPort()));
             client.load(new ByteArrayInputStream(measured.getBytes(StandardCharsets.UTF_8))).create();
             Workload.create(client);
@@ -117,22 +112,25 @@ class OperationsTest {
     }
 
     @Test
-    void everyMetricOfTheDashboardsIsThere() throws Exception {
-        Set<String> wanted = new TreeSet<>();
-        for (Dashboards.Query query : Dashboards.queries()) {
-            wanted.addAll(query.metrics());
-        }
-        wanted.removeAll(ELSEWHERE);
-        wanted.removeAll(FAILURES);
-        assertThat(wanted).hasSizeGreaterThan(50);
-        Await.until("every metric of the dashboards", PATIENCE, () -> {
-            Set<String> missing = new TreeSet<>(wanted);
-            missing.removeAll(system.sampleNames());
+    void theActuatorHasEveryMetricOfTheDashboardsAndRules() throws Exception {
+        Map<String, Integer> ports = system.managementPorts();
+        Await.until("every metric of the dashboards and rules", PATIENCE, () -> {
+            Set<String> missing = ScrapedPages.missing(ports, ScrapedPages.OF_PEERS);
             if (!missing.isEmpty()) {
                 throw new IllegalStateException("there is no " + missing);
             }
             return true;
         });
+    }
+
+    @Test
+    void theActuatorHasEveryMetricOfTheUpstreamPage() throws Exception {
+        Map<String, Integer> management = system.managementPorts();
+        for (Map.Entry<String, Integer> service : system.metricsPorts().entrySet()) {
+            Set<String> upstream = ScrapedPages.names(system.metrics(service.getKey(), service.getValue()));
+            assertThat(upstream).contains("kubernetes_build_info", "process_open_fds");
+            assertThat(ScrapedPages.names(management.get(service.getKey()))).as(service.getKey()).containsAll(upstream);
+        }
     }
 
     @Test

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,16 +34,15 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Every query of the dashboards, evaluated by a real Prometheus that scrapes a running cluster: each must return data. */
+/** Every query of the dashboards, evaluated by a real Prometheus that scrapes a running cluster: each must return data, within the limit of lines. */
 @Tag("peers")
 class PrometheusTest {
     private static final String NAME = "prometheus";
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final Duration ASKING = Duration.ofSeconds(10);
-    /** Holds several scrapes. */
-    private static final String RATE_INTERVAL = "30s";
-    /** A percentile of what has not happened in the last half minute is no number; that the metric is there, the other test sees. */
-    private static final Set<String> QUIET = Set.of("Consistent read wait time");
+    /** The panels for events that a healthy cluster may not have. Other tests check that their metrics exist. */
+    private static final Set<String> QUIET = Set.of("Consistent read wait time", "Checkpoint commit latency, p99",
+            "Failed gRPC calls", "Rejected requests", "Deprecated APIs in use");
 
     @TempDir
     static Path home;
@@ -56,7 +57,7 @@ class PrometheusTest {
                 directory -> Files.isExecutable(Path.of(directory, "prometheus"))),
                 "there is no prometheus on the PATH; Debian has it as a package of that name");
         myriad = new MyriadCommand(home);
-        myriad.run("create", "cluster", "--name", NAME, "--nodes", "2", "--stores", "3", "--wait", "8m");
+        myriad.run("create", "cluster", "--name", NAME, "--nodes", "2", "--stores", "3", "--separate", "--wait", "8m");
         system = new RunningSystem(myriad, NAME);
         port = FreePorts.one();
         Path settings = Files.writeString(home.resolve("prometheus.yml"), settings());
@@ -88,9 +89,10 @@ class PrometheusTest {
             Await.until("data for every query", PATIENCE, () -> {
                 // Rates need something that goes on.
                 client.apps().deployments().inNamespace("default").withName("web").scale(4 + round[0]++ % 3);
+                client.pods().inNamespace("default").list();
                 Set<String> empty = new TreeSet<>();
-                for (Dashboards.Query query : Dashboards.queries()) {
-                    if (!QUIET.contains(query.panel()) && !hasData(http, query)) {
+                for (Query query : Dashboards.queries()) {
+                    if (!QUIET.contains(query.name()) && lines(http, query).isEmpty()) {
                         empty.add(query.toString());
                     }
                 }
@@ -100,44 +102,69 @@ class PrometheusTest {
                 return true;
             });
             assertThat(Dashboards.queries()).hasSizeGreaterThan(100);
+            for (JsonNode dashboard : Dashboards.all()) {
+                for (JsonNode panel : Dashboards.panels(dashboard)) {
+                    assertThat(legends(http, Dashboards.queries(dashboard, panel))).as(panel.path("title").asString())
+                            .hasSizeLessThanOrEqualTo(Dashboards.MAX_LINES).doesNotHaveDuplicates();
+                }
+            }
+            assertThat(get(http, "rules").findValuesAsString("health")).isNotEmpty().containsOnly("ok");
         }
     }
 
-    private static boolean hasData(HttpClient http, Dashboards.Query query) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port
-                + "/api/v1/query?query="
-                + URLEncoder.encode(query.filled(RATE_INTERVAL), StandardCharsets.UTF_8))).timeout(ASKING).build(),
-                HttpResponse.BodyHandlers.ofString());
-        JsonNode body = JsonMapper.shared().readTree(answer.body());
-        if (!body.path("status").asString().equals("success")) {
-            throw new AssertionError(query + ": " + answer.body());
-        }
-        for (JsonNode sample : body.path("data").path("result")) {
-            if (!sample.path("value").get(1).asString().equals("NaN")) {
-                return true;
+    /** The legend of each line that the queries draw. Fails if a label in it is missing. */
+    private static List<String> legends(HttpClient http, List<Query> queries) throws IOException, InterruptedException {
+        List<String> legends = new ArrayList<>();
+        for (Query query : queries) {
+            for (JsonNode line : lines(http, query)) {
+                String legend = query.legend();
+                for (String label : query.legendLabels()) {
+                    String value = line.path("metric").path(label).asString("");
+                    assertThat(value).as(label + " in " + query).isNotEmpty();
+                    legend = legend.replace("{{" + label + "}}", value);
+                }
+                legends.add(legend);
             }
         }
-        return false;
+        return legends;
+    }
+
+    /** The series of the last five minutes that have a number. */
+    private static List<JsonNode> lines(HttpClient http, Query query) throws IOException, InterruptedException {
+        long now = Instant.now().getEpochSecond();
+        return get(http, "query_range?step=5&start=" + (now - 300) + "&end=" + now + "&query="
+                + URLEncoder.encode(query.filled(), StandardCharsets.UTF_8)).path("result").valueStream()
+                .filter(line -> line.path("values").valueStream()
+                        .anyMatch(point -> !point.get(1).asString().equals("NaN")))
+                .toList();
+    }
+
+    private static JsonNode get(HttpClient http, String path) throws IOException, InterruptedException {
+        HttpResponse<String> answer = http.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/" + path)).timeout(ASKING)
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        if (answer.statusCode() == 503) {
+            throw new IOException("Prometheus is starting");
+        }
+        assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(200);
+        return JsonMapper.shared().readTree(answer.body()).path("data");
     }
 
     /** A job per kind of service, as observability/prometheus.yml has them. */
     private static String settings() throws Exception {
-        StringBuilder text = new StringBuilder("global: {scrape_interval: 2s}\nrule_files: ["
-                + MyriadCommand.checkout().resolve("observability").resolve("rules.yml") + "]\nscrape_configs:\n");
-        for (String job : List.of("store", "apiserver", "controller", "scheduler", "hollow-nodes")) {
-            boolean store = job.equals("store");
-            List<String> targets = system.metricsPorts().entrySet().stream()
-                    .filter(service -> service.getKey().matches(job + "(-\\d+)?")).map(Map.Entry::getValue)
-                    .map(service -> "127.0.0.1:" + service).toList();
+        StringBuilder text = new StringBuilder("global: {scrape_interval: 2s, evaluation_interval: 2s}\nrule_files: ["
+                + Rules.file() + "]\nscrape_configs:\n");
+        Map<String, Integer> ports = system.managementPorts();
+        for (String job : Query.JOBS) {
+            List<String> targets = ports.entrySet().stream()
+                    .filter(service -> ScrapedPages.job(service.getKey()).equals(job))
+                    .map(service -> "127.0.0.1:" + service.getValue()).toList();
             text.append("""
                       - job_name: %s
-                        scheme: https
-                        tls_config: {ca_file: %s, cert_file: %s.crt, key_file: %s.key}
+                        metrics_path: /actuator/prometheus
                         static_configs: [{targets: [%s]}]
-                    """.formatted(job, system.pki().resolve(store ? "etcd/ca.crt" : "ca.crt"),
-                    system.pki().resolve(store ? "apiserver-etcd-client" : "monitoring"),
-                    system.pki().resolve(store ? "apiserver-etcd-client" : "monitoring"),
-                    String.join(", ", targets)));
+                    """.formatted(job, String.join(", ", targets)));
         }
         return text.toString();
     }

@@ -2,6 +2,9 @@ package io.myriad.system;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.AfterAll;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.system.TestCluster.Service;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +54,23 @@ class ReplicatedClusterTest {
         if (cluster != null) {
             cluster.close();
         }
+    }
+
+    @Test
+    @Order(0)
+    void theActuatorsHaveEveryMetricOfTheDashboardsAndRules() throws Exception {
+        Map<String, Integer> ports = cluster.services().stream()
+                .collect(Collectors.toMap(Service::name, Service::managementPort));
+        // These appear at their first use; OperationsTest provokes it.
+        Set<String> unused = Set.of("apiserver_requested_deprecated_apis", "scheduler_unschedulable_pods",
+                "apiserver_flowcontrol_rejected_requests_total", "aggregator_unavailable_apiservice");
+        Await.until("every metric of the dashboards and rules", () -> {
+            Set<String> missing = ScrapedPages.missing(ports, unused);
+            if (!missing.isEmpty()) {
+                throw new IllegalStateException("there is no " + missing);
+            }
+            return true;
+        });
     }
 
     @Test

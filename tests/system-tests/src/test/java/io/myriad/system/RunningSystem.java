@@ -18,9 +18,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -99,14 +97,13 @@ record RunningSystem(MyriadCommand myriad, String name) {
         }
     }
 
-    /** The names of the samples of all services. */
-    Set<String> sampleNames() throws Exception {
-        Set<String> names = new TreeSet<>();
-        for (Map.Entry<String, Integer> service : metricsPorts().entrySet()) {
-            metrics(service.getKey(), service.getValue()).lines().filter(line -> !line.startsWith("#"))
-                    .forEach(line -> names.add(line.split("[{ ]", 2)[0]));
+    /** The management ports by service. */
+    Map<String, Integer> managementPorts() throws Exception {
+        Map<String, Integer> ports = new TreeMap<>();
+        for (JsonNode service : myriad.status(name).path("services")) {
+            ports.put(service.path("name").asString(), service.path("ports").path("management").asInt());
         }
-        return names;
+        return ports;
     }
 
     /** The API as its administrator sees it. */
