@@ -1,5 +1,6 @@
 package io.myriad.starter;
 
+import org.springframework.beans.factory.InitializingBean;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -36,9 +37,16 @@ public final class ServiceConfiguration {
         PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.meters(),
                 Clock.SYSTEM);
         meters.config().meterFilter(MetricCatalog.descriptions());
-        ProcessMetrics.register(meters);
-        BuildInfo.read().register(meters);
         return meters;
+    }
+
+    /** A bean of its own, because Spring Boot has to add its filters to the registry before the first meter. */
+    @Bean
+    InitializingBean processMetrics(PrometheusMeterRegistry registry) {
+        return () -> {
+            ProcessMetrics.register(registry);
+            BuildInfo.read().register(registry);
+        };
     }
 
     @Bean

@@ -20,7 +20,8 @@ final class UpstreamNamesTest {
     private final UpstreamNames page = new UpstreamNames(new PrometheusRegistry());
     private final PrometheusMeterRegistry meters = new ServiceConfiguration().prometheusMeterRegistry(page);
 
-    UpstreamNamesTest() {
+    UpstreamNamesTest() throws Exception {
+        new ServiceConfiguration().processMetrics(meters).afterPropertiesSet();
         Gauge.builder("etcd_debugging_mvcc_keys_total", () -> 7).register(meters);
         Gauge.builder("aggregator_unavailable_apiservice", () -> 1).tag("name", "a").register(meters);
         meters.counter("aggregator_unavailable_apiservice" + MetricsText.COUNTED, "name", "a").increment(2);
