@@ -40,7 +40,7 @@ final class PostStartHooks implements AutoCloseable {
 
     PostStartHooks(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, RegistryWriter writer,
             @Nullable RbacAuthorizer rbac, CustomResources customResources, @Nullable Aggregator aggregator,
-            FlowControl flows, StoreProbe store, InstantSource clock) {
+            FlowControl flows, StoreProbe probe, Stores stores, InstantSource clock) {
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
@@ -50,7 +50,8 @@ final class PostStartHooks implements AutoCloseable {
         this.aggregator = aggregator;
         this.flows = flows;
         this.clock = clock;
-        this.retry = new StartupRetry(options.store().initializationTimeout(), store::isThere);
+        this.retry = new StartupRetry(options.store().initializationTimeout(),
+                () -> probe.isThere() || stores.main().wasReached());
     }
 
     /** Syncs the caches that request handling depends on, and creates the bootstrap objects. */

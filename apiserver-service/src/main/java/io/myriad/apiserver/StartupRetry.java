@@ -14,7 +14,7 @@ import io.myriad.api.StatusException;
 
 /**
  * Waits for the steps of startup that use the store. A slow step has no time limit, because a restart would only repeat
- * the work on a machine that is already overloaded. Startup fails only if the store has never answered.
+ * the work on a machine that is already overloaded. Startup fails only if the store was never reached.
  */
 final class StartupRetry {
     private static final Logger log = LoggerFactory.getLogger(StartupRetry.class);
@@ -23,17 +23,17 @@ final class StartupRetry {
 
     private final Duration limit;
     private final Duration reportInterval;
-    private final BooleanSupplier storeAnswers;
+    private final BooleanSupplier reachable;
     private boolean reached;
 
     /**
      * @param limit the time for reaching the store
-     * @param storeAnswers sends a request to the store and waits for its result
+     * @param reachable tries to reach the store; may block
      */
-    StartupRetry(Duration limit, BooleanSupplier storeAnswers) {
+    StartupRetry(Duration limit, BooleanSupplier reachable) {
         this.limit = limit;
         this.reportInterval = limit.compareTo(REPORT_INTERVAL) < 0 && limit.isPositive() ? limit : REPORT_INTERVAL;
-        this.storeAnswers = storeAnswers;
+        this.reachable = reachable;
     }
 
     /** Waits for an initial sync from the store. */
@@ -87,14 +87,14 @@ final class StartupRetry {
     }
 
     private void keepWaiting(long startNanos, String activity) {
-        reached = reached || storeAnswers.getAsBoolean();
+        reached = reached || reachable.getAsBoolean();
         Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
         if (!reached && waited.compareTo(limit) >= 0) {
-            throw new IllegalStateException("the store has not answered within " + limit.toSeconds()
+            throw new IllegalStateException("the store was not reached within " + limit.toSeconds()
                     + " seconds: check that it runs and that --etcd-servers, --etcd-cafile and --etcd-certfile are"
                     + " right, or raise --storage-initialization-timeout");
         }
         log.warn("Not ready after {} s, still {}: {}", waited.toSeconds(), activity,
-                reached ? "the store or this machine is slow" : "the store has not answered yet");
+                reached ? "the store or this machine is slow" : "the store has not been reached yet");
     }
 }

@@ -57,7 +57,7 @@ final class StartupRetryTest {
     @Test
     void aStoreThatNeverAnswersEndsTheStartWithAWayOut() {
         assertThatThrownBy(() -> new StartupRetry(LIMIT, () -> false).await(new CompletableFuture<>(), "roles"))
-                .hasMessageContainingAll("the store has not answered", "--etcd-servers",
+                .hasMessageContainingAll("the store was not reached", "--etcd-servers",
                         "--storage-initialization-timeout");
     }
 

@@ -287,4 +287,9 @@ public final class EtcdStore implements KeyValueStore {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** Whether a member has accepted a connection, even if it is too slow to answer or has no leader. */
+    public boolean wasReached() {
+        return addresses.wasConnected() || channel.getState(false) == ConnectivityState.READY;
+    }
 }

@@ -41,6 +41,7 @@ final class MemberAddresses extends NameResolver.Factory {
     private final List<URI> endpoints;
     private final Lookup lookup;
     private final AtomicInteger connected = new AtomicInteger();
+    private volatile boolean wasConnected;
 
     MemberAddresses(List<URI> endpoints, Lookup lookup) {
         this.endpoints = endpoints;
@@ -52,11 +53,17 @@ final class MemberAddresses extends NameResolver.Factory {
         return connected.get() < endpoints.size();
     }
 
+    /** Whether a member has ever completed the handshakes of TLS and HTTP/2. */
+    boolean wasConnected() {
+        return wasConnected;
+    }
+
     /** Returns a transport filter that counts the channel's connections. */
     ClientTransportFilter counter() {
         return new ClientTransportFilter() {
             @Override
             public Attributes transportReady(Attributes attributes) {
+                wasConnected = true;
                 connected.incrementAndGet();
                 return attributes;
             }
