@@ -38,7 +38,7 @@ final class ArgumentsFollower {
             // A removed file does not stop the services.
             String text = file.read().orElse(applied);
             boolean changed = !text.equals(applied);
-            if (changed || (retryMillis > 0 && System.nanoTime() - retryNanos >= 0)) {
+            if (changed || services.isRestartRequested() || (retryMillis > 0 && System.nanoTime() - retryNanos >= 0)) {
                 retryMillis = apply(Arguments.parse(text))
                         ? 0
                         : RETRIES.nextMillis(changed ? 0 : retryMillis);

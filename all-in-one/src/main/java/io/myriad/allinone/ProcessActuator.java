@@ -74,7 +74,7 @@ final class ProcessActuator implements AutoCloseable {
             beans.registerBeanDefinition(bean, bound);
             undo.push(() -> beans.removeBeanDefinition(bean));
         });
-        Runnable detach = () -> undo.forEach(Runnable::run);
+        Runnable detach = () -> detach(undo);
         if (port != 0) {
             try {
                 undo.push(
@@ -85,6 +85,10 @@ final class ProcessActuator implements AutoCloseable {
             }
         }
         return detach;
+    }
+
+    private synchronized void detach(Deque<Runnable> undo) {
+        undo.forEach(Runnable::run);
     }
 
     private ServerHttpRequest forService(String name, ServerHttpRequest request) {

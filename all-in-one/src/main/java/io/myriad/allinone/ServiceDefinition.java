@@ -29,6 +29,11 @@ record ServiceDefinition(String name, List<String> dependencies, Factory factory
          */
         void start(Runnable onClosed);
 
+        /** Whether the running service has asked to be restarted. */
+        default boolean isRestartRequested() {
+            return false;
+        }
+
         /** Waits until the management port is open; throws if it cannot be opened. */
         default void awaitManagement() {}
 

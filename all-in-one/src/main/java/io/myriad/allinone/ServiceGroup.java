@@ -59,7 +59,8 @@ final class ServiceGroup {
         }
         for (ServiceDefinition service : table.reversed()) {
             Running current = running.get(service.name());
-            if (current != null && !current.section().equals(arguments.sections().get(service.name()))) {
+            if (current != null && (current.handle().isRestartRequested()
+                    || !current.section().equals(arguments.sections().get(service.name())))) {
                 stop(service.name());
             }
         }
@@ -77,6 +78,11 @@ final class ServiceGroup {
         for (String name : starts.keySet()) {
             awaitManagement(name);
         }
+    }
+
+    /** Whether a service has asked to be restarted, which the next {@link #apply} does. */
+    boolean isRestartRequested() {
+        return running.values().stream().anyMatch(service -> service.handle().isRestartRequested());
     }
 
     /** Whether no service runs. */

@@ -25,6 +25,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 import io.myriad.starter.EmbeddedService;
+import io.myriad.starter.RestartRequestedEvent;
 import io.myriad.starter.SharedMetrics;
 import io.myriad.starter.flags.ServiceFlags;
 
@@ -99,6 +100,7 @@ final class ServiceHost {
         private final EmbeddedService service;
         private final Runnable restoreLogLevels;
         private final CompletableFuture<Runnable> detach;
+        private volatile boolean restartRequested;
 
         Hosted(Services.Entry entry, List<String> arguments) {
             this.name = entry.name();
@@ -108,6 +110,8 @@ final class ServiceHost {
             ConfigurableApplicationContext context = service.context();
             this.restoreLogLevels = logging.apply(flags, context.getEnvironment());
             contexts.put(name, context);
+            context.addApplicationListener(
+                    (ApplicationListener<RestartRequestedEvent>) event -> restartRequested = true);
             this.detach = actuator.thenApplyAsync(
                     started -> started.map(present -> present.attach(name, context)).orElse(() -> {}),
                     Thread.ofPlatform().name(name + "-management")::start);
@@ -123,6 +127,9 @@ final class ServiceHost {
                 throw e;
             }
         }
+
+        @Override
+        public boolean isRestartRequested() { return restartRequested; }
 
         @Override
         public void awaitManagement() {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Properties;
@@ -22,7 +23,7 @@ import io.myriad.store.raft.JRaftLog;
 
 /**
  * A member's data directory, locked by one process at a time. {@code member.properties} holds the format, cluster ID
- * and member ID. It is written once, when the directory is empty, and takes precedence over flags from then on.
+ * and member ID. It is written when the directory is empty and by a restore, and takes precedence over flags.
  */
 final class DataDirectory implements AutoCloseable {
 
@@ -32,6 +33,8 @@ final class DataDirectory implements AutoCloseable {
      */
     private static final int FORMAT = 3;
     private static final String RAFT = "raft";
+    /** The directory in which a restore builds the next {@link #RAFT} and {@link #IDENTITY_FILE}. */
+    private static final String STAGING = "restore";
     private static final String IDENTITY_FILE = "member.properties";
     /** The directory of self-signed certificates, named as in etcd. */
     static final String FIXTURES = "fixtures";
@@ -80,6 +83,7 @@ final class DataDirectory implements AutoCloseable {
             if (lock == null) {
                 throw new IOException("data directory " + directory + " is in use by another process");
             }
+            finishRestore(directory);
             Identity identity = identity(directory, first);
             OwnerOnly.restrict(directory);
             return new DataDirectory(directory, lockFile, lock, identity);
@@ -94,6 +98,37 @@ final class DataDirectory implements AutoCloseable {
             return file.tryLock();
         } catch (OverlappingFileLockException e) {
             return null;
+        }
+    }
+
+    /**
+     * Replaces the data with that of a committed restore, and discards an uncommitted one. The identity file is moved
+     * last, so that the next start continues if the process is killed.
+     */
+    private static void finishRestore(Path directory) throws IOException {
+        Path staging = directory.resolve(STAGING);
+        if (Files.exists(staging.resolve(IDENTITY_FILE))) {
+            if (Files.exists(staging.resolve(RAFT))) {
+                deleteLinkedLog(directory.resolve(RAFT).resolve(JRaftLog.LOG_DIRECTORY));
+                delete(directory.resolve(RAFT));
+                Files.move(staging.resolve(RAFT), directory.resolve(RAFT));
+                DurableFile.force(directory);
+            }
+            Files.move(staging.resolve(IDENTITY_FILE), directory.resolve(IDENTITY_FILE),
+                    StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.force(directory);
+        }
+        delete(staging);
+    }
+
+    /** Empties {@code --wal-dir}, which may be a mount point. */
+    private static void deleteLinkedLog(Path log) throws IOException {
+        if (Files.isSymbolicLink(log) && Files.isDirectory(log)) {
+            try (Stream<Path> files = Files.list(log)) {
+                for (Path file : files.toList()) {
+                    delete(file);
+                }
+            }
         }
     }
 
@@ -170,6 +205,27 @@ final class DataDirectory implements AutoCloseable {
 
     Identity identity() {
         return identity;
+    }
+
+    /** Returns the directory for the files of a restore, which need not exist. */
+    Path staging() {
+        return directory.resolve(STAGING);
+    }
+
+    /** Returns the directory in which a restore builds the log and the state. */
+    Path stagedRaft() {
+        return staging().resolve(RAFT);
+    }
+
+    /** Makes the next start use {@link #stagedRaft}, with this identity. */
+    void commitStaged(Identity restored) throws IOException {
+        DurableFile.force(directory);
+        writeIdentity(staging().resolve(IDENTITY_FILE), restored);
+    }
+
+    /** Deletes the files of a restore that is not committed. */
+    void discardStaged() throws IOException {
+        delete(staging());
     }
 
     /** Returns the directory of the Raft log, hard state and snapshots. */

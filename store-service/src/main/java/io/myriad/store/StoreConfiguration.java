@@ -11,6 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 import io.myriad.metrics.MetricsText;
+import io.myriad.starter.RestartRequestedEvent;
 import io.myriad.starter.ServiceConfiguration;
 import io.myriad.starter.actuator.Readiness;
 import io.myriad.store.failpoint.Failpoints;
@@ -37,6 +38,7 @@ public final class StoreConfiguration {
             // This is the thread of the Raft log, for which closing the context waits.
             new Thread(context::close, "store-end").start();
         });
+        var _ = service.restored().thenRun(() -> context.publishEvent(new RestartRequestedEvent(service)));
         return service;
     }
 

@@ -51,6 +51,7 @@ public final class StoreService implements Service {
     private final StoreMetrics metrics;
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final CompletableFuture<String> failed = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> restored = new CompletableFuture<>();
     private volatile @Nullable StoreMember member;
     private volatile List<Integer> clientPorts = List.of();
     private volatile boolean caughtUp;
@@ -74,6 +75,11 @@ public final class StoreService implements Service {
     /** Completes with the reason when the running store has failed. */
     CompletableFuture<String> failed() {
         return failed;
+    }
+
+    /** Completes when a restore has been committed, which takes effect at the next start. */
+    CompletableFuture<@Nullable Void> restored() {
+        return restored;
     }
 
     /** Ports that clients can use, in the order of the listen URLs. */
@@ -112,7 +118,8 @@ public final class StoreService implements Service {
             awaitLeader(opening, System.nanoTime() + SINGLE_MEMBER_LEADER_WAIT_NANOS);
         }
         listenForPeers(transport, soleVoter);
-        serveClients(opening);
+        serveClients(opening, new StagedRestore(directory, options.cluster(), Bootstrap.diskOf(raft),
+                () -> restored.complete(null)));
         publish(opening, soleVoter);
     }
 
@@ -198,11 +205,11 @@ public final class StoreService implements Service {
                 raft, logDirectory == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, logDirectory));
     }
 
-    private void serveClients(StoreMember opening) throws IOException {
+    private void serveClients(StoreMember opening, StagedRestore restore) throws IOException {
         List<GrpcEndpoint.Listen> listens = listens();
         GrpcEndpoint endpoint = new GrpcEndpoint(opening, metrics, listens,
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2), options.clients(),
-                new BcryptPasswords(options.bcryptCost()));
+                new BcryptPasswords(options.bcryptCost()), restore);
         opened.add(endpoint);
         clientPorts = endpoint.ports();
         member = opening;

@@ -82,7 +82,7 @@ class BadClientsTest {
                 List.of(new GrpcEndpoint.Listen(here, GrpcEndpoint.Serving.ALL, null, true),
                         new GrpcEndpoint.Listen(here, GrpcEndpoint.Serving.PAGES, null, true)),
                 1, limits,
-                new BcryptPasswords(4));
+                new BcryptPasswords(4), new StagedRestore(null, null, null, null));
         started = endpoint;
         return endpoint;
     }

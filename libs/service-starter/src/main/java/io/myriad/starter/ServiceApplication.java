@@ -60,6 +60,8 @@ public final class ServiceApplication {
         application.setResourceLoader(new ServiceResourceLoader(flags.getClass()));
         // Spring Boot's hook would wait for a startup that may itself be waiting for the store.
         application.setRegisterShutdownHook(false);
+        application.addInitializers(starting -> starting.addApplicationListener(
+                (ApplicationListener<RestartRequestedEvent>) event -> new Thread(starting::close, "restart").start()));
         ConfigurableApplicationContext context = application.run(arguments);
         context.addApplicationListener((ApplicationListener<ContextClosedEvent>) event -> {
             if (context.equals(event.getApplicationContext())) {

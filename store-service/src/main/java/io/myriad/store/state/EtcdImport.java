@@ -41,6 +41,7 @@ final class EtcdImport {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final BoltReader database;
+    private final long raisedRevision;
     private final StateExport.Sink entries;
     private final Set<Long> leases = new HashSet<>();
     /**
@@ -50,7 +51,8 @@ final class EtcdImport {
     private final Map<ByteString, Long> withoutLease = new HashMap<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
-    private EtcdImport(BoltReader database, StateExport.Sink entries) {
+    private EtcdImport(BoltReader database, long raisedRevision, StateExport.Sink entries) {
+        this.raisedRevision = raisedRevision;
         this.database = database;
         this.entries = entries;
     }
@@ -59,13 +61,14 @@ final class EtcdImport {
      * Reads a database file and passes its state to the sink as page file entries, in no particular order. They are
      * valid only if this returns normally; otherwise the exception says what is wrong with the file.
      *
+     * @param revision the revision to raise the store and its last compaction to; 0 keeps those of the database
      * @param room checks that there is enough disk space for the entries
      */
-    static void read(Path path, StateCheckpoint.Room room, StateExport.Sink entries) throws IOException {
+    static void read(Path path, long revision, StateCheckpoint.Room room, StateExport.Sink entries) throws IOException {
         EtcdFile file = EtcdFile.open(path);
         try (BoltReader database = new BoltReader(path, file.databaseBytes())) {
             room.require(bytesToWrite(database));
-            new EtcdImport(database, entries).read();
+            new EtcdImport(database, revision, entries).read();
         } catch (InvalidProtocolBufferException | MalformedException e) {
             throw new IOException("file is corrupt: " + e.getMessage(), e);
         }
@@ -148,7 +151,11 @@ final class EtcdImport {
                     "keys are attached to lease " + Long.toHexString(withoutLease.values().iterator().next())
                             + ", which does not exist");
         }
-        put(StateEntries.revisionsKey(), ByteBuffer.wrap(StateEntries.revisions(newest[0], compacted)));
+        if (raisedRevision != 0 && raisedRevision <= newest[0]) {
+            throw new IOException("revision " + raisedRevision + " does not exceed the snapshot's, " + newest[0]);
+        }
+        put(StateEntries.revisionsKey(), ByteBuffer.wrap(
+                StateEntries.revisions(Math.max(newest[0], raisedRevision), Math.max(compacted, raisedRevision))));
     }
 
     private static long revision(byte @Nullable [] stored) throws IOException {

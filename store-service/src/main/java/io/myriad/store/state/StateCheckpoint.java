@@ -422,14 +422,15 @@ public final class StateCheckpoint implements AutoCloseable {
     /**
      * Restores the state from an etcd database: writes it to the file and loads it from there.
      *
+     * @param revision the revision to raise the store and its last compaction to; 0 keeps those of the database
      * @param appliedIndex the applied index to record for the state
      * @param room checked before anything is written
      * @throws IOException if the database is invalid. The message gives the reason, and file and state machine are
      *         unchanged
      */
-    public void restoreEtcd(Path database, long appliedIndex, Room room) throws IOException {
+    public void restoreEtcd(Path database, long revision, long appliedIndex, Room room) throws IOException {
         restore(entries -> {
-            EtcdImport.read(database, room, entries);
+            EtcdImport.read(database, revision, room, entries);
             return appliedIndex;
         });
     }

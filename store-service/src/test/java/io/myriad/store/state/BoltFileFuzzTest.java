@@ -31,7 +31,7 @@ class BoltFileFuzzTest extends FuzzTarget {
         // Whole pages, since any other length is rejected before the file is parsed.
         Files.write(file, Arrays.copyOf(input, Math.ceilDiv(input.length, PAGE_BYTES) * PAGE_BYTES));
         try {
-            EtcdImport.read(file, bytes -> {}, (key, value) -> {});
+            EtcdImport.read(file, 0, bytes -> {}, (key, value) -> {});
         } catch (IOException corrupt) {
             // The documented error.
         }
@@ -68,7 +68,7 @@ class BoltFileFuzzTest extends FuzzTarget {
             writer.put(bytes(EtcdBuckets.STORAGE_VERSION), bytes(EtcdBuckets.VERSION));
             writer.finish();
         }
-        EtcdImport.read(file, bytes -> {}, (key, value) -> {}); // it is valid
+        EtcdImport.read(file, 0, bytes -> {}, (key, value) -> {}); // it is valid
         return Files.readAllBytes(file);
     }
 

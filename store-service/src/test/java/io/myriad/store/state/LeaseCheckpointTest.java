@@ -93,7 +93,7 @@ final class LeaseCheckpointTest {
         StoreMachine other = machine();
         try (StateCheckpoint checkpoint = new StateCheckpoint(directory.resolve("state.pages"), other,
                 ValueBudget.UNLIMITED, null)) {
-            checkpoint.restoreEtcd(path, 5, bytes -> {});
+            checkpoint.restoreEtcd(path, 0, 5, bytes -> {});
         }
         assertThat(other.leases().all())
                 .extracting(LeaseTable.Lease::id, LeaseTable.Lease::ttlSeconds, LeaseTable.Lease::remainingSeconds)

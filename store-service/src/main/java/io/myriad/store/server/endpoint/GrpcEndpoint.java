@@ -31,6 +31,7 @@ import io.myriad.store.grpc.GrpcSettings;
 import io.myriad.store.server.admin.AuthService;
 import io.myriad.store.server.admin.ClusterService;
 import io.myriad.store.server.admin.MaintenanceService;
+import io.myriad.store.server.admin.RestoreService;
 import io.myriad.store.server.auth.JwtTokens;
 import io.myriad.store.server.auth.PasswordHashing;
 import io.myriad.store.server.auth.SimpleTokens;
@@ -96,9 +97,10 @@ public final class GrpcEndpoint implements AutoCloseable {
      * @param listens the addresses and their protocols
      * @param limits the limits for clients
      * @param passwords the password hash function
+     * @param restore replaces the data directory
      */
     public GrpcEndpoint(StoreMember member, StoreMetrics metrics, List<Listen> listens, int eventLoops,
-            ClientLimits limits, PasswordHashing passwords) throws IOException {
+            ClientLimits limits, PasswordHashing passwords, RestoreService.Steps restore) throws IOException {
         loops = new MultiThreadIoEventLoopGroup(eventLoops,
                 Thread.ofPlatform().name("store-loop-", 0).daemon().factory(), NioIoHandler.newFactory());
         Tokens tokens = switch (member.options().tokens()) {
@@ -116,7 +118,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 new MaintenanceService(member, this::currentLoop).definition(),
                 new AuthService(member, tokens, passwords, this::currentLoop).definition(),
                 new LockService(waiting).definition(), new ElectionService(waiting).definition(),
-                health.getHealthService().bindService()).stream()
+                new RestoreService(member, restore).definition(), health.getHealthService().bindService()).stream()
                 .map(service -> ServerInterceptors.intercept(service, identities, learnerCalls)).toList();
         connections = new ClientConnections(limits, metrics.registry());
         String within = "store-gateway-" + UUID.randomUUID();

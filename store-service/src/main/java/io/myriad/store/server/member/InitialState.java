@@ -17,7 +17,7 @@ import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 
-/** Creates the initial state of a member from an etcd snapshot ({@code --initial-snapshot}). */
+/** Creates the initial state of a member from an etcd snapshot. */
 public final class InitialState {
 
     /** A budget that caches no values: they are not read during the import, and may not fit in memory. */
@@ -38,12 +38,28 @@ public final class InitialState {
         if (!Files.isRegularFile(snapshot)) {
             throw new IOException("--initial-snapshot " + snapshot + ": no such file");
         }
+        try {
+            make(snapshot, 0, raftDirectory, members, usableBytes);
+        } catch (IOException e) {
+            throw new IOException("--initial-snapshot " + snapshot + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Creates the member's files with a raised revision, as {@code etcdutl snapshot restore} does with
+     * {@code --bump-revision} and {@code --mark-compacted}. Watches from any earlier revision then fail, so that their
+     * clients list again.
+     *
+     * @param revision the revision of the store and of its last compaction; 0 keeps those of the snapshot
+     */
+    public static void make(Path snapshot, long revision, Path raftDirectory, List<Member> members,
+            LongSupplier usableBytes) throws IOException {
         Files.createDirectories(raftDirectory);
         DiskSpace disk = new DiskSpace(raftDirectory, usableBytes);
         StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 NO_VALUES, null)) {
-            restore(snapshot, checkpoint, disk);
+            checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX, disk::requireRoomFor);
             InitialLog.create(raftDirectory, members,
                     new MemberSnapshots(checkpoint, disk).capture(InitialLog.INDEX, InitialLog.TERM));
         }
@@ -52,14 +68,6 @@ public final class InitialState {
             for (Path each : files.toList()) {
                 DurableFile.force(each);
             }
-        }
-    }
-
-    private static void restore(Path snapshot, StateCheckpoint checkpoint, DiskSpace disk) throws IOException {
-        try {
-            checkpoint.restoreEtcd(snapshot, InitialLog.INDEX, disk::requireRoomFor);
-        } catch (IOException e) {
-            throw new IOException("--initial-snapshot " + snapshot + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,0 +1,130 @@
+package io.myriad.store;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.myriad.store.api.restore.PrepareRequest;
+import io.myriad.store.api.restore.RestoreRequest;
+import io.myriad.store.api.restore.UploadRequest;
+import io.myriad.store.disk.OwnerOnly;
+import io.myriad.store.server.admin.RestoreService;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.server.member.InitialState;
+
+/**
+ * Builds a member's data from an uploaded snapshot in the staging area of its data directory, while the member keeps
+ * serving. A step that fails leaves nothing behind.
+ */
+final class StagedRestore implements RestoreService.Steps {
+    private static final Logger log = LoggerFactory.getLogger(StagedRestore.class);
+
+    private final DataDirectory directory;
+    private final ClusterOptions cluster;
+    private final LongSupplier usableBytes;
+    private final Runnable restart;
+    private Phase phase = Phase.NONE;
+    private long clusterId;
+
+    private enum Phase {
+        NONE, UPLOADING, PREPARED, COMMITTED
+    }
+
+    StagedRestore(DataDirectory directory, ClusterOptions cluster, LongSupplier usableBytes, Runnable restart) {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.usableBytes = usableBytes;
+        this.restart = restart;
+    }
+
+    @Override
+    public synchronized void upload(UploadRequest request) throws IOException {
+        if (request.getOffset() == 0 && phase != Phase.COMMITTED) {
+            begin(request);
+        }
+        require(request.getClusterId(), Phase.UPLOADING);
+        try (OutputStream file = Channels.newOutputStream(OwnerOnly.open(snapshot(),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)))) {
+            if (Files.size(snapshot()) != request.getOffset()) {
+                throw new IOException("expected the part of the snapshot at offset " + Files.size(snapshot()));
+            }
+            disk().requireRoomFor(request.getSize() - request.getOffset());
+            request.getBlob().writeTo(file);
+        } catch (IOException e) {
+            discard();
+            throw e;
+        }
+    }
+
+    private void begin(UploadRequest request) throws IOException {
+        discard();
+        OwnerOnly.create(directory.staging());
+        clusterId = request.getClusterId();
+        phase = Phase.UPLOADING;
+    }
+
+    @Override
+    public synchronized void prepare(PrepareRequest request) throws IOException {
+        require(request.getClusterId(), Phase.UPLOADING);
+        try {
+            if (request.getMembers() != cluster.members().size()) {
+                throw new IOException("--initial-cluster has " + cluster.members().size() + " members, but "
+                        + request.getMembers() + " are being restored");
+            }
+            InitialState.make(snapshot(), request.getRevision(), directory.stagedRaft(), cluster.members(),
+                    usableBytes);
+            Files.delete(snapshot());
+        } catch (IOException | RuntimeException e) {
+            discard();
+            throw e;
+        }
+        phase = Phase.PREPARED;
+    }
+
+    @Override
+    public synchronized void commit(RestoreRequest request) throws IOException {
+        require(request.getClusterId(), Phase.PREPARED);
+        directory.commitStaged(new DataDirectory.Identity(clusterId, cluster.self().id(), false));
+        phase = Phase.COMMITTED;
+        log.info("Restored a snapshot, restarting as a member of cluster {}", Long.toHexString(clusterId));
+    }
+
+    @Override
+    public synchronized void abort(RestoreRequest request) throws IOException {
+        if (request.getClusterId() == clusterId && phase != Phase.COMMITTED) {
+            discard();
+        }
+    }
+
+    @Override
+    public void restart() {
+        restart.run();
+    }
+
+    private void require(long requested, Phase expected) throws IOException {
+        if (phase != expected || requested != clusterId) {
+            throw new IOException("the member has restarted, or another restore has begun");
+        }
+    }
+
+    private void discard() throws IOException {
+        phase = Phase.NONE;
+        directory.discardStaged();
+    }
+
+    private Path snapshot() {
+        return directory.staging().resolve("snapshot.db");
+    }
+
+    private DiskSpace disk() {
+        return new DiskSpace(directory.staging(), usableBytes);
+    }
+}
