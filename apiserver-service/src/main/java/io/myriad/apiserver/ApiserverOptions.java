@@ -57,6 +57,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param securePort the port, 0 for any free one
      * @param advertiseAddress the address advertised to the cluster
      * @param advertisePort the advertised port, 0 for the bound one
+     * @param advertiseHost a DNS name whose addresses are advertised instead, or empty
      * @param certFile the serving certificate chain, or null to generate a self-signed one
      * @param keyFile the key of {@code certFile}, or null
      * @param namedCertificates the SNI certificates
@@ -71,13 +72,14 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param shutdownDelay how long requests are still served after readiness starts failing
      */
     public record Serving(InetAddress bindAddress, int securePort, InetAddress advertiseAddress, int advertisePort,
+            String advertiseHost,
             @Nullable Path certFile, @Nullable Path keyFile, List<NamedCertificate> namedCertificates,
             Path certDirectory, int maxRequestsInFlight,
             int maxMutatingRequestsInFlight, boolean priorityAndFairness, Duration requestTimeout,
             Duration minRequestTimeout, double goAwayChance,
             int maxStreams, Duration shutdownDelay) {
         String advertisedHostPort() {
-            return advertiseAddress.getHostAddress() + ":" + advertisePort;
+            return (advertiseHost.isEmpty() ? advertiseAddress.getHostAddress() : advertiseHost) + ":" + advertisePort;
         }
     }
 

@@ -115,7 +115,8 @@ final class ApiserverOptionsConfiguration {
                 : address("--advertise-address", serving.advertiseAddress());
         return new ApiserverOptions.Serving(bind, serving.securePort(),
                 HostAddress.advertised(advertised, HostAddress.ROUTES),
-                serving.advertisePort() == 0 ? serving.securePort() : serving.advertisePort(), serving.tlsCertFile(),
+                serving.advertisePort() == 0 ? serving.securePort() : serving.advertisePort(), serving.advertiseHost(),
+                serving.tlsCertFile(),
                 serving.tlsPrivateKeyFile(), namedCertificates(serving.tlsSniCertKey()), Path.of(serving.certDir()),
                 serving.maxRequestsInflight(), serving.maxMutatingRequestsInflight(),
                 serving.enablePriorityAndFairness(),

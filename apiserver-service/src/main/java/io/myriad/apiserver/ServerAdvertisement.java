@@ -11,6 +11,7 @@ import org.springframework.stereotype.Component;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.balance.ConnectionBalancer;
+import io.myriad.apiserver.bootstrap.NamedEndpoints;
 import io.myriad.apiserver.bootstrap.ServerEndpoints;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.registry.RegistryWriter;
@@ -47,8 +48,13 @@ final class ServerAdvertisement {
         Objects.requireNonNull(balance).start(server.connections());
         InetAddress address = options.serving().advertiseAddress();
         int port = options.serving().advertisePort();
-        if (options.api().endpointReconciler() == ApiserverOptions.EndpointReconciler.LEASE
-                && !address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
+        if (options.api().endpointReconciler() != ApiserverOptions.EndpointReconciler.LEASE) {
+            return;
+        }
+        String host = options.serving().advertiseHost();
+        if (!host.isEmpty()) {
+            announcements.add(new NamedEndpoints(host, port == 0 ? server.port() : port, lookup, writer)).start();
+        } else if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
             announcements.add(new ServerEndpoints(store, options.store().prefix() + "/",
                     IpAddresses.format(address), HostAddress.isForwarded(address),
                     port == 0 ? server.port() : port, Schema.builtin(), lookup, writer)).start();

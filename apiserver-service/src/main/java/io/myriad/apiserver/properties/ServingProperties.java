@@ -30,11 +30,13 @@ public record ServingProperties(
         @Nullable Path tlsCertFile,
         @Nullable Path tlsPrivateKeyFile,
         List<String> tlsSniCertKey,
-        int advertisePort) {
+        int advertisePort,
+        String advertiseHost) {
     public ServingProperties {
         requireBoth("--tls-cert-file", tlsCertFile, "--tls-private-key-file", tlsPrivateKeyFile);
         requirePort("--secure-port", securePort);
         requirePort("--advertise-port", advertisePort);
+        require(advertiseHost.matches("[-a-zA-Z0-9.]*"), "--advertise-host", "must be a DNS name, without a port");
         require(goawayChance <= 0.02, "--goaway-chance", "must be between 0 and 0.02");
         requireAtLeast("--max-requests-inflight", maxRequestsInflight, 1);
         requireAtLeast("--max-mutating-requests-inflight", maxMutatingRequestsInflight, 1);

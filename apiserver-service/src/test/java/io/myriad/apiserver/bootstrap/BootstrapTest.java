@@ -1,6 +1,7 @@
 package io.myriad.apiserver.bootstrap;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -186,6 +188,19 @@ class BootstrapTest {
         store.advanceSeconds(60);
         endpoints(store, "192.0.2.2").renew();
         assertThat(addresses()).as("without any server").containsExactly("192.0.2.2");
+    }
+
+    @Test
+    void theEndpointsOfANameAreItsIpv4AddressesAndStayWhileItHasNone() {
+        try (NamedEndpoints named = new NamedEndpoints("api.example.com", 443, new Lookup(), new Writer())) {
+            named.publish(Stream.of("192.0.2.2", "2001:db8::1", "127.0.0.1", "192.0.2.1").map(InetAddress::ofLiteral)
+                    .toList());
+            named.publish(List.of());
+            assertThat(addresses()).containsExactly("192.0.2.1", "192.0.2.2");
+
+            named.publish(List.of(InetAddress.ofLiteral("192.0.2.3")));
+            assertThat(addresses()).containsExactly("192.0.2.3");
+        }
     }
 
     private ServerEndpoints endpoints(KeyValueStore store, String address) {
