@@ -1,9 +1,13 @@
 package io.myriad.starter.actuator;
 
+import java.util.Set;
+
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
@@ -13,11 +17,12 @@ import org.springframework.core.env.Environment;
 
 import io.myriad.metrics.BuildInfo;
 
-/** Adds liveness, version information and the masking of secrets to the Actuator of a service. */
+/** Adds liveness, version information, the masking of secrets and access control to the Actuator of a service. */
 @AutoConfiguration(before = {AvailabilityHealthContributorAutoConfiguration.class,
         AvailabilityProbesAutoConfiguration.class})
 @ConditionalOnBean(ServiceLiveness.class)
 public final class ServiceActuatorAutoConfiguration {
+    private static final String CLIENT_GROUPS = "myriad.management.client-groups";
     /** Has the name of Spring Boot's indicator, which it replaces. */
     @Bean
     ReactiveHealthIndicator livenessStateHealthIndicator(ApplicationAvailability availability,
@@ -36,5 +41,17 @@ public final class ServiceActuatorAutoConfiguration {
     @Bean
     SanitizingFunction secretMasking() {
         return new SecretMasking();
+    }
+
+    @Bean
+    @ConditionalOnProperty(CLIENT_GROUPS)
+    ClientGroupFilter clientGroupFilter(Environment environment) {
+        return new ClientGroupFilter(Set.of(environment.getRequiredProperty(CLIENT_GROUPS, String[].class)));
+    }
+
+    @Bean
+    @ConditionalOnBooleanProperty("myriad.management.plain-loopback")
+    LoopbackServer loopbackServer() {
+        return new LoopbackServer();
     }
 }

@@ -34,7 +34,8 @@ public final class FlagProperties {
     private static final String COMMAND_LINE = CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME;
     private static final String VARIABLES = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     /** Arguments with these prefixes set Spring properties; all others must be flags. */
-    private static final List<String> PROPERTY_PREFIXES = List.of("spring", "management", "logging", "server", "info");
+    private static final List<String> PROPERTY_PREFIXES = List.of("spring", "management", "logging", "server", "info",
+            "myriad.management");
 
     private final ServiceFlags service;
     private final ConfigurableEnvironment environment;
