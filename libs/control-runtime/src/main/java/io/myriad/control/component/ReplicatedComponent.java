@@ -287,11 +287,6 @@ public final class ReplicatedComponent implements AutoCloseable {
     /** Whether this replica is the leader. */
     public boolean isLeading() { return leading && mayWrite(); }
 
-    /** Returns the leader's identity; empty if it is unknown or leader election is disabled. */
-    public String leader() {
-        return elector == null ? "" : elector.leader();
-    }
-
     /** Stops the workers, releases the lease and stops the informers. The client stays open until {@link #close}. */
     public void stop() {
         ElectionLoop running;

@@ -114,7 +114,7 @@ class ReplicatedComponentTest {
                 Await.until("the lease is renewed", () -> writes.get() > 3);
                 released.countDown();
                 Await.until("the workers run", component::isLeading);
-                assertThat(component.leader()).isEqualTo(component.identity());
+                assertThat(component.leadership().holder()).isEqualTo(component.identity());
             }
             answers.interrupt();
         }
