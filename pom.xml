@@ -11,7 +11,7 @@
 
   <groupId>io.myriad</groupId>
   <artifactId>myriad</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Myriad</name>
   <description>A Kubernetes control plane for ten thousand nodes</description>
@@ -37,12 +37,18 @@
     <module>libs/leader-starter</module>
     <module>all-in-one</module>
     <module>cli</module>
+    <module>dist</module>
     <module>tests/system-tests</module>
     <module>tests/benchmarks</module>
   </modules>
 
   <properties>
+    <!-- Myriad's version. The build copies it into the chart and into docker-compose.yml. -->
+    <revision>0.3.0</revision>
     <java.version>25</java.version>
+    <!-- The output directory of each module. -->
+    <target.directory>target</target.directory>
+    <java.executable>${java.home}/bin/java</java.executable>
     <!-- JUnit tags that are excluded unless the profile of the same name is active: CONTRIBUTING.md. -->
     <exclude.peers>peers</exclude.peers>
     <exclude.long>long</exclude.long>
@@ -71,6 +77,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <roaringbitmap.version>1.6.14</roaringbitmap.version>
     <cel.version>0.13.1</cel.version>
+    <guava.version>33.6.0-jre</guava.version>
     <re2j.version>1.8</re2j.version>
     <helm-java.version>0.0.21</helm-java.version>
     <archunit.version>1.5.0</archunit.version>
@@ -83,6 +90,8 @@
     <jspecify.version>1.0.0</jspecify.version>
     <spotless.version>3.11.0</spotless.version>
     <properties-plugin.version>1.2.1</properties-plugin.version>
+    <exec-plugin.version>3.6.3</exec-plugin.version>
+    <flatten-plugin.version>1.7.3</flatten-plugin.version>
     <toolchains.version>3.2.0</toolchains.version>
   </properties>
 
@@ -203,9 +212,14 @@
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>
-        <artifactId>cli</artifactId>
+        <artifactId>dist</artifactId>
         <version>${project.version}</version>
-        <type>pom</type>
+      </dependency>
+      <!-- gRPC alone would bring the Android flavour, so that a build would have both. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>
@@ -216,6 +230,24 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
+        <!-- Google's API types are large, and needed only for CEL's v1alpha1 format and for gRPC's rich status. -->
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.api.grpc</groupId>
+            <artifactId>proto-google-common-protos</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-protobuf</artifactId>
+        <version>${grpc-java.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.api.grpc</groupId>
+            <artifactId>proto-google-common-protos</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -246,8 +278,12 @@
         <groupId>com.alipay.sofa</groupId>
         <artifactId>jraft-core</artifactId>
         <version>${jraft.version}</version>
-        <!-- The store has its own log storage. QUIC comes with netty-all. -->
+        <!-- The store has its own log storage, which needs neither RocksDB nor JNA. QUIC comes with netty-all. -->
         <exclusions>
+          <exclusion>
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>jna</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>org.rocksdb</groupId>
             <artifactId>rocksdbjni</artifactId>
@@ -318,6 +354,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${target.directory}</directory>
     <pluginManagement>
       <plugins>
         <!-- The plain jar of a service stays its main artifact, because all-in-one and tests depend on it. -->
@@ -359,6 +396,24 @@
             </includeOnlyProperties>
           </configuration>
         </plugin>
+        <!-- The jars that a program needs at run time, from which the module dist assembles a build. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>runtime-classpath</id>
+              <phase>package</phase>
+              <goals>
+                <goal>build-classpath</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <outputFile>${project.build.directory}/classpath</outputFile>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -367,6 +422,25 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Installed and deployed POMs have the version instead of the property that holds it. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -490,6 +564,19 @@
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>
+          <formats>
+            <format>
+              <includes>
+                <include>helm/myriad/Chart.yaml</include>
+                <include>docker-compose.yml</include>
+              </includes>
+              <replaceRegex>
+                <name>version</name>
+                <searchRegex>(^version: |^appVersion: |IMAGE_TAG:-)[0-9][^}\s]*</searchRegex>
+                <replacement>$1${revision}</replacement>
+              </replaceRegex>
+            </format>
+          </formats>
           <upToDateChecking>
             <enabled>true</enabled>
           </upToDateChecking>
@@ -514,6 +601,10 @@
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <properties>
+        <!-- Resolved in the toolchain. -->
+        <java.executable>java</java.executable>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -543,6 +634,46 @@
       <properties>
         <test.jvms>2</test.jvms>
       </properties>
+    </profile>
+    <!-- For ./myriad and the images: builds the product without checks and tests. It has output directories of its own, so that
+         `./mvnw verify` does not take unchecked classes for up to date. Use it with -Dmaven.test.skip. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <target.directory>target/quick</target.directory>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-proc:none</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.self="override"/>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Compiles the files that tools/checks/exempt.txt does not list a second time, with Error Prone's warnings as errors.
          Inactive when ./myriad builds the product for a user. -->
@@ -648,6 +779,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The module dist builds the packages. -DskipTests=false runs the tests first. -->
+    <profile>
+      <id>dist</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
     </profile>
     <!-- Each of these adds the tests with its tag; -Dgroups=TAG in addition runs only those. No test has the tag "none". -->
     <profile>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>service-starter</artifactId>
@@ -60,6 +60,11 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>certificates</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>

@@ -2,7 +2,7 @@
 # `jdk` to that of its JDK.
 ./myriad build
 read -r build < target/myriad/build
-read -r classpath < "$build/classpath"
+classpath=$build/services.jar
 read -r _ jdk < "$build/jdk"
 jdk=${jdk%" ${MYRIAD_TRAINING_PODS-}"} # The number stands behind it if the caches were recorded with that many pods.
 

@@ -4,11 +4,15 @@
   <parent>
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks</artifactId>
   <description>Micro- and macro-benchmarks against the real peers</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,25 +4,22 @@
   <parent>
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>system-tests</artifactId>
   <description>Whole-system tests over real processes</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <!-- Only for the order of the build: the tests use the command as users do, and no class of it. -->
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>cli</artifactId>
-      <type>pom</type>
-    </dependency>
-    <!-- Makes this the last module of a parallel build: its tests run ./myriad, which runs Maven in this checkout. -->
-    <dependency>
-      <groupId>io.myriad</groupId>
-      <artifactId>benchmarks</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
+      <artifactId>dist</artifactId>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -12,7 +12,7 @@ mkdir -p "$work/bin"
 cd "$repository"
 ./myriad export assets "$work/assets"
 read -r build < target/myriad/build
-read -r classpath < "$build/classpath"
+classpath=$build/services.jar
 read -r _ jdk < "$build/jdk"
 
 cd "$work"

@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.testing.Await;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,19 +32,19 @@ final class FrontTest {
             cd "${0%/*}"
             echo "$JAVA_HOME" >> built
             if [ -e fail ]; then echo 'COMPILATION ERROR: what the matter is'; exit 1; fi
-            mkdir -p cli/target all-in-one/target/lib
-            touch cli/target/cli-1-standalone.jar all-in-one/target/all-in-one-1.jar all-in-one/target/lib/x-linux-riscv64.jar
-            touch all-in-one/target/lib/store-1-SNAPSHOT.jar all-in-one/target/lib/spring.jar
+            mkdir -p dist/target/quick/build
+            touch dist/target/quick/build/services.jar dist/target/quick/build/cli.jar
             """;
     /** Prints its arguments; records caches when it is asked to train. */
     private static final String JAVA = """
             #!/bin/sh
-            flags=${1#@}
+            jar=$2
             echo "${LC_ALL-}" > "$HOME/locale"
             case "$*" in
               *' train '*)
                 echo trained >> "$HOME/trained"
-                echo cache > "${flags%/*}/cli.aot"
+                [ ! -p "$HOME/gate" ] || read -r _ < "$HOME/gate"
+                echo cache > "${jar%/*}/recording/cli.aot"
                 ;;
               *AOTMode=create*)
                 arguments=$*
@@ -67,6 +70,10 @@ final class FrontTest {
                 StandardCopyOption.COPY_ATTRIBUTES);
         Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../.mvn/find-jdk"),
                 Files.createDirectories(checkout.resolve(".mvn")).resolve("find-jdk"));
+        for (String script : List.of("build.sh", "checkout.sh")) {
+            Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../dist").resolve(script),
+                    Files.createDirectories(checkout.resolve("dist")).resolve(script));
+        }
         Files.createDirectories(checkout.resolve("cli/src/main/java"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
         Files.writeString(checkout.resolve("cli/pom.xml"), "<project/>");
@@ -84,14 +91,18 @@ final class FrontTest {
 
     @Test
     void buildsAndRecordsOnceAndThenStartsAtOnce() throws Exception {
+        assertThat(new ProcessBuilder("mkfifo", home.resolve("gate").toString()).start().waitFor()).isZero();
         Result first = myriad("create", "cluster", "--name", "it's me");
+        Files.writeString(home.resolve("gate"), "the command has not waited for the recording\n");
+        awaitRecording();
         Result second = myriad("create", "cluster", "--name", "it's me");
 
         assertThat(first.exitCode()).as(first.err()).isZero();
-        assertThat(first.err()).contains(" ✓ Building Myriad", " ✓ Recording");
+        assertThat(first.err()).contains(" ✓ Building Myriad", "recorded in the background");
         assertThat(first.out())
                 .endsWith("-Dmyriad.terminal=false io.myriad.cli.Myriad create cluster --name it's me\n");
-        assertThat(second.out()).isEqualTo(first.out());
+        assertThat(first.out()).doesNotContain("AOTCache");
+        assertThat(second.out()).contains("-XX:AOTCache=" + build() + "/cli.aot");
         assertThat(second.err()).isEmpty();
         assertThat(Files.readAllLines(checkout.resolve("built")))
                 .containsExactly(directory.resolve("jdk25").toString());
@@ -107,11 +118,7 @@ final class FrontTest {
         myriad("start");
 
         assertThat(build()).isNotEqualTo(first);
-        assertThat(first.resolve("lib/store-1-SNAPSHOT.jar")).exists();
-        assertThat(build().resolve("lib/x-linux-riscv64.jar")).as("of another machine").doesNotExist();
-        assertThat(build().resolve("services.jvmargs")).content()
-                .contains("-XX:AOTCache=" + build() + "/services.aot",
-                        build() + "/lib/all-in-one-1.jar:" + build() + "/lib/spring.jar");
+        assertThat(first.resolve("services.jar")).exists();
     }
 
     @Test
@@ -145,7 +152,7 @@ final class FrontTest {
 
     @Test
     void looksAtAClusterAndEndsItWithTheBuildThatThereIs() throws Exception {
-        myriad("create", "cluster");
+        myriad("build");
         change(checkout.resolve("cli/src/main/java/A.java"));
 
         for (String command : List.of("status", "logs", "stop", "delete", "get")) {
@@ -157,12 +164,13 @@ final class FrontTest {
 
     @Test
     void recordsAgainForAnotherJdk() throws Exception {
-        myriad("status");
+        myriad("build");
         environment.put("JAVA_HOME", jdk("jdk26", "26").toString());
 
         Result result = myriad("status");
 
-        assertThat(result.out()).startsWith("JAVA " + directory.resolve("jdk26/bin/java"));
+        assertThat(result.out()).startsWith("JAVA " + directory.resolve("jdk26/bin/java")).doesNotContain("AOTCache");
+        myriad("build");
         assertThat(Files.readAllLines(checkout.resolve("built"))).hasSize(1);
         assertThat(Files.readAllLines(home.resolve("trained"))).hasSize(2);
     }
@@ -300,10 +308,28 @@ final class FrontTest {
 
     @Test
     void printsTextsOfTheBuildWithoutAProgram() throws Exception {
-        myriad("status");
+        myriad("build");
         Files.writeString(build().resolve("text/version"), "myriad 1\n");
 
         assertThat(myriad("version").out()).isEqualTo("myriad 1\n");
+    }
+
+    @Test
+    void runsAPackageWithItsOwnRuntime() throws Exception {
+        Path bin = Files.createDirectories(directory.resolve("a package/bin"));
+        Files.copy(checkout.resolve("myriad"), bin.resolve("myriad"), StandardCopyOption.COPY_ATTRIBUTES);
+        Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("a package/bin/myriad"));
+        assertThat(run(link.toString(), "status").err()).contains("Keep bin and libexec of the package together");
+
+        Path runtime = jdk("a package/libexec/runtime", "25").toRealPath();
+        assertThat(run(link.toString(), "status").out())
+                .startsWith("JAVA " + runtime + "/bin/java -cp " + runtime.resolveSibling("cli.jar"));
+    }
+
+    /** Also keeps a recording from writing into a directory that is being deleted. */
+    @AfterEach
+    void awaitRecording() {
+        Await.until("no recording runs", () -> !Files.exists(checkout.resolve("target/myriad/recording.lock")));
     }
 
     private Path build() throws IOException {

@@ -45,7 +45,9 @@ final class StoreCluster implements AutoCloseable {
     static StoreCluster myriad(Settings settings, int members) throws IOException, InterruptedException {
         return start("myriad", settings, members,
                 List.of(settings.jdk().resolve("bin/java").toString(),
+                        "-cp", settings.build().resolve("services.jar").toString(),
                         "@" + settings.build().resolve("services.jvmargs"),
+                        "-XX:AOTCache=" + settings.build().resolve("services.aot"),
                         "-Xmx" + settings.heapMebibytes() + "m", "io.myriad.store.StoreApplication"));
     }
 
