@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.api.HostCluster;
 import io.myriad.cli.api.SecretFiles;
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
@@ -27,11 +27,11 @@ import io.myriad.files.ControlCharacters;
  * files in the directory or, in a pod, in the Secret are preserved.
  */
 final class CertificatesCommand implements Action {
-    private static final String SERVICE_ACCOUNT_VARIABLE = "MYRIAD_SERVICE_ACCOUNT";
     private static final int PORT_MAX = 65_535;
     private static final Pattern ENDPOINT = Pattern.compile("(.+):(\\d{1,5})");
+    private static final Pattern DNS_NAME = Pattern.compile("[-a-z0-9.]*[a-z][a-z0-9]*");
+    private static final Pattern CIDRS = Pattern.compile("[0-9a-fA-F.:/,]+");
     private static final Pattern HOST = Pattern.compile("[-\\w.:*]+");
-    private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
@@ -42,28 +42,43 @@ final class CertificatesCommand implements Action {
         if (!endpoint.isEmpty()) {
             apiServerHosts.add(address(endpoint));
         }
+        ServiceRange services = serviceRange(arguments.matchedOptionValue(Commands.SERVICE_CIDR,
+                ServiceRange.DEFAULT.text()));
+        services.apiServerAddress().filter(ip -> !services.equals(ServiceRange.DEFAULT)).ifPresent(apiServerHosts::add);
         String secretName = arguments.matchedOptionValue(Commands.SECRET, "");
         Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath().normalize();
         Pki.Request request = new Pki.Request(hosts, apiServerHosts,
                 server(arguments.matchedOptionValue(Commands.SERVER, "")),
                 "myriad-" + Commands.clusterName(arguments, session));
-        Optional<SecretFiles> secret = secretName.isEmpty()
-                ? Optional.empty()
-                : Optional.of(secret(secretName, session.environment()));
-        Files.createDirectories(directory);
-        if (secret.isPresent()) {
-            secret.get().download(directory);
-        }
-        Pki pki = new Pki(directory);
-        pki.ensure(request, session.clock());
-        BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
-                endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, ServiceRange.DEFAULT,
-                !endpoint.isEmpty());
-        if (secret.isPresent()) {
-            secret.get().upload(directory);
+        try (HostCluster host = secretName.isEmpty()
+                ? null
+                : HostCluster.ofPod(session.environment(), Commands.SECRET)) {
+            Optional<SecretFiles> secret = Optional.ofNullable(host)
+                    .map(cluster -> new SecretFiles(cluster, secretName));
+            Files.createDirectories(directory);
+            if (secret.isPresent()) {
+                secret.get().download(directory);
+            }
+            Pki pki = new Pki(directory);
+            pki.ensure(request, session.clock());
+            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
+                    endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty());
+            if (secret.isPresent()) {
+                secret.get().upload(directory);
+            }
         }
         session.terminal().err().println("Certificates and kubeconfig files are in "
-                + (secret.isPresent() ? "the Secret " + secretName : directory));
+                + (secretName.isEmpty() ? directory : "the Secret " + secretName));
+    }
+
+    /** Validates the range, which is inserted into JSON without escaping. */
+    private static ServiceRange serviceRange(String text) {
+        ServiceRange range = new ServiceRange(text);
+        if (!CIDRS.matcher(text).matches() || range.apiServerAddress().isEmpty()) {
+            throw new UserError(Commands.SERVICE_CIDR + ": '" + ControlCharacters.escape(text)
+                    + "' is not valid: must be a CIDR, such as " + ServiceRange.DEFAULT.text());
+        }
+        return range;
     }
 
     /** Validates the server URL, which is inserted into kubeconfig files and JSON without escaping. */
@@ -88,28 +103,14 @@ final class CertificatesCommand implements Action {
         }
     }
 
-    /**
-     * Returns the IP of an endpoint. A host name is not allowed, since it becomes an endpoint of the {@code kubernetes}
-     * Service.
-     */
+    /** Returns the host of an endpoint. */
     private static String address(String endpoint) {
         Matcher parts = ENDPOINT.matcher(endpoint);
-        if (!parts.matches() || !Setting.LISTEN.accepts(parts.group(1))
+        if (!parts.matches() || !(Setting.LISTEN.accepts(parts.group(1)) || DNS_NAME.matcher(parts.group(1)).matches())
                 || Integer.parseInt(parts.group(2)) > PORT_MAX) {
             throw new UserError(Commands.ENDPOINT + ": '" + endpoint
-                    + "' is not valid: must be an IPv4 address and a port, such as 192.0.2.10:6443");
+                    + "' is not valid: must be an IPv4 address or a DNS name, and a port, such as 192.0.2.10:6443");
         }
         return parts.group(1);
-    }
-
-    private static SecretFiles secret(String name, Map<String, String> environment) throws IOException {
-        String host = environment.get("KUBERNETES_SERVICE_HOST");
-        String port = environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
-        if (host == null) {
-            throw new UserError(Commands.SECRET + " only works in a pod: KUBERNETES_SERVICE_HOST is not set");
-        }
-        Path serviceAccount = Path.of(environment.getOrDefault(SERVICE_ACCOUNT_VARIABLE, SERVICE_ACCOUNT));
-        String url = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-        return SecretFiles.inPod(url, serviceAccount, name);
     }
 }

@@ -16,9 +16,18 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
+import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.settings.Setting;
+
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.flag;
+import static io.myriad.cli.CommandSpecs.group;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.outputOption;
+import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.CommandSpecs.text;
 
 /**
  * The tree of commands and their flags. It is built programmatically, which takes a third of the time that annotations
@@ -28,6 +37,8 @@ final class Commands {
     static final String NAME = "--name";
     static final String KUBECONFIG = "--kubeconfig";
     static final String CONFIG = "--config";
+    static final String FROM_SNAPSHOT = "--from-snapshot";
+    static final String SERVICE_CIDR = "--service-cidr";
     static final String OUTPUT = "--output";
     static final String ALL = "--all";
     static final String FOLLOW = "--follow";
@@ -53,7 +64,15 @@ final class Commands {
                     "myriad create cluster --name ha --stores 3 --apiservers 2 --controllers 2 --schedulers 2",
                     "myriad create cluster --listen 192.0.2.10 --nodes 1000 --taint",
                     "myriad create cluster --apiserver-flag audit-policy-file=policy.yaml --apiserver-flag audit-log-path=audit.log",
-                    "myriad create cluster --config cluster.yaml")),
+                    "myriad create cluster --config cluster.yaml",
+                    "myriad create cluster --from-snapshot backup.zip --name clone")),
+            Map.entry("snapshot save", List.of("myriad snapshot save backup.zip",
+                    "myriad snapshot save backup.zip --compose",
+                    "myriad snapshot save backup.zip --release myriad --namespace myriad")),
+            Map.entry("snapshot restore", List.of("myriad snapshot restore backup.zip",
+                    "myriad snapshot restore backup.zip --release myriad")),
+            Map.entry("snapshot status", List.of("myriad snapshot status backup.zip --output json")),
+            Map.entry("debug collect", List.of("myriad debug collect", "myriad debug collect debug.zip --compose")),
             Map.entry("get kubeconfig", List.of("myriad get kubeconfig > myriad.kubeconfig")),
             Map.entry("delete cluster", List.of("myriad delete cluster --name ha")),
             Map.entry("delete clusters", List.of("myriad delete clusters one two", "myriad delete clusters --all")),
@@ -86,11 +105,13 @@ final class Commands {
                 deleteClusters()));
         root.addSubcommand("status",
                 named(command(new StatusCommand(), "Show processes, health, leaders, ports and memory."))
-                        .addOption(output()));
+                        .addOption(outputOption()));
         root.addSubcommand("logs", logs());
         root.addSubcommand("kubectl", named(group("kubectl",
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));
         root.addSubcommand("scale", with(group("scale", "Change the number of nodes."), "nodes", scaleNodes()));
+        root.addSubcommand("snapshot", SnapshotCommands.spec());
+        root.addSubcommand("debug", DebugCollectCommand.spec());
         root.addSubcommand("token", token());
         root.addSubcommand("export", with(group("export", "Export files for other tools."), "assets", exportAssets()));
         root.addSubcommand("certificates", certificates());
@@ -107,6 +128,10 @@ final class Commands {
                 "Run a cluster through its lifecycle while the JVM records its AOT cache."));
         root.addSubcommand("prepare-test",
                 hidden(new PrepareTestCommand(), "Write the files for the controllers and nodes of a test."));
+        root.addSubcommand("chart", ChartCommands.spec());
+        CommandSpec man = command(new ManCommand(), "Print the manual page.");
+        man.usageMessage().hidden(true);
+        root.addSubcommand("man", man);
         root.addOption(OptionSpec.builder("--version").versionHelp(true).description("print the version").build());
         EXAMPLES.forEach((name, examples) -> example(root, name, examples));
         return new CommandLine(root).setPosixClusteredShortOptionsAllowed(false);
@@ -164,11 +189,14 @@ final class Commands {
                 .description(
                         "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names above as keys, and 'extraFlags' by service. Flags override variables, and variables override the file")
                 .build());
+        spec.addOption(OptionSpec.builder(FROM_SNAPSHOT).type(Path.class).paramLabel("FILE")
+                .description("start with the data, keys and settings of a snapshot; other settings override its own")
+                .build());
         return spec.addOption(kubeconfig());
     }
 
     private static CommandSpec getClusters() {
-        return command(new GetClustersCommand(), "List the clusters on this machine.").addOption(output());
+        return command(new GetClustersCommand(), "List the clusters on this machine.").addOption(outputOption());
     }
 
     private static CommandSpec getKubeconfig() {
@@ -230,8 +258,8 @@ final class Commands {
                                 "lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")")
                         .build())
                 .addOption(flag(PRINT_JOIN_COMMAND, "print the full 'kubeadm join' command instead of only the token"))
-                .addOption(output());
-        CommandSpec list = named(command(new TokenListCommand(), "List the tokens.")).addOption(output());
+                .addOption(outputOption());
+        CommandSpec list = named(command(new TokenListCommand(), "List the tokens.")).addOption(outputOption());
         CommandSpec delete = named(command(new TokenDeleteCommand(), "Delete a token."))
                 .addPositional(positional("TOKEN", "the token or its ID, which is the first six characters"));
         return with(
@@ -278,7 +306,7 @@ final class Commands {
                                     + ")")
                             .build())
                     .addOption(flag(YES, "do not ask for confirmation before putting load on a remote server"))
-                    .addOption(output()));
+                    .addOption(outputOption()));
         }
         return bench;
     }
@@ -300,9 +328,11 @@ final class Commands {
                         .description("store the files in this Secret; only in a pod").build())
                 .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
                         .description("URL of the API server for the kubeconfig files").build())
-                .addOption(OptionSpec.builder(ENDPOINT).type(String.class).paramLabel("ADDRESS:PORT")
+                .addOption(OptionSpec.builder(ENDPOINT).type(String.class).paramLabel("HOST:PORT")
                         .description("API server endpoint for nodes that join with kubeadm (taken from --server)")
-                        .build());
+                        .build())
+                .addOption(text(SERVICE_CIDR, "CIDR", "the API server's --service-cluster-ip-range ("
+                        + ServiceRange.DEFAULT.text() + ")"));
     }
 
     private static CommandSpec hidden(Action action, String description) {
@@ -312,31 +342,8 @@ final class Commands {
         return spec;
     }
 
-    private static CommandSpec group(String name, String description) {
-        CommandSpec spec = CommandSpec.create().name(name);
-        spec.usageMessage().description(description);
-        return spec.addOption(help());
-    }
-
-    private static CommandSpec command(Action action, String description) {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection(action);
-        spec.usageMessage().description(description);
-        return spec.addOption(help());
-    }
-
     private static CommandSpec with(CommandSpec group, String name, CommandSpec command) {
         return group.addSubcommand(name, command);
-    }
-
-    private static CommandSpec named(CommandSpec spec) {
-        return spec.addOption(OptionSpec.builder(NAME).type(String.class).paramLabel(Setting.NAME.placeholder())
-                .description(
-                        "name of the cluster (" + Setting.NAME.defaultValue() + "; " + Setting.NAME.variable() + ")")
-                .build());
-    }
-
-    private static OptionSpec help() {
-        return OptionSpec.builder("-h", "--help").usageHelp(true).description("show this help").build();
     }
 
     private static OptionSpec kubeconfig() {
@@ -344,20 +351,6 @@ final class Commands {
                 .description(
                         "the kubeconfig file to update (the first file of $KUBECONFIG that exists, or ~/.kube/config)")
                 .build();
-    }
-
-    private static OptionSpec output() {
-        return OptionSpec.builder("-o", OUTPUT).type(OutputFormat.class).paramLabel("text|json")
-                .description("output format (text)").build();
-    }
-
-    private static OptionSpec flag(String name, String description) {
-        return OptionSpec.builder(name).type(boolean.class).arity("0").description(description).build();
-    }
-
-    private static PositionalParamSpec positional(String label, String description) {
-        return PositionalParamSpec.builder().paramLabel(label).type(String.class).index("0").arity("1").required(true)
-                .description(description).build();
     }
 
     /** Returns the cluster settings that were given as flags. */
@@ -389,7 +382,11 @@ final class Commands {
 
     /** Returns the value of {@code --wait}: how long to wait for the cluster to become ready. */
     static Duration waitLimit(ParseResult arguments) {
-        String wait = Setting.WAIT.check(arguments.matchedOptionValue(Setting.WAIT.flag(), Setting.WAIT.defaultValue()),
+        return waitLimit(arguments, Setting.WAIT.defaultValue());
+    }
+
+    static Duration waitLimit(ParseResult arguments, String defaultValue) {
+        String wait = Setting.WAIT.check(arguments.matchedOptionValue(Setting.WAIT.flag(), defaultValue),
                 Setting.WAIT.flag());
         return Durations.parse(wait).orElse(Duration.ZERO);
     }

@@ -17,8 +17,11 @@ import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.ClusterSettings;
+import io.myriad.cli.settings.ConfigFile;
 import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.settings.Setting;
+import io.myriad.cli.snapshot.Clone;
+import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
 
@@ -27,8 +30,22 @@ final class CreateCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Optional<Path> file = Commands.file(arguments, Commands.FROM_SNAPSHOT);
+        if (file.isEmpty()) {
+            create(arguments, session, Optional.empty());
+            return;
+        }
+        try (SnapshotFile snapshot = SnapshotFile.open(file.get(), VersionCommand.version())) {
+            create(arguments, session, Optional.of(new Clone(snapshot)));
+        }
+    }
+
+    private static void create(ParseResult arguments, Session session, Optional<Clone> clone)
+            throws IOException, InterruptedException {
         ClusterSettings settings = ClusterSettings.resolve(Commands.settings(arguments), session.environment(),
-                Commands.file(arguments, Commands.CONFIG)).with(ServiceFlagOptions.read(arguments));
+                Commands.file(arguments, Commands.CONFIG),
+                clone.map(present -> present.settings(session.clusters())).orElse(ConfigFile.NONE))
+                .with(ServiceFlagOptions.read(arguments));
         Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(settings.name())) {
@@ -41,9 +58,15 @@ final class CreateCommand implements Action {
             Lifecycle lifecycle = new Lifecycle(session, state);
             boolean created = false;
             try {
+                if (clone.isPresent()) {
+                    clone.get().extract(state.cluster().directory(), settings.size().stores(), progress);
+                }
                 checkServices(settings, state.cluster(), session);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
-                lifecycle.start(settings.waitLimit(), false);
+                lifecycle.start(settings.waitLimit(), clone.isPresent());
+                if (clone.isPresent()) {
+                    lifecycle.releaseInitialSnapshot();
+                }
                 state.cluster().directory().finish();
                 created = true;
             } finally {

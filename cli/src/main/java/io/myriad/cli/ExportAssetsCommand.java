@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.cluster.BuildCopy;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.process.Supervisor;
@@ -30,13 +33,16 @@ final class ExportAssetsCommand implements Action {
      */
     private static final String NO_LOCAL_CONFIGURATION = "-Dspring.config.location=optional:classpath:/";
 
+    /** The directory beside the programs that has their copy of the build. */
+    private static final String LIBRARIES = "myriad-lib";
+
     private static final Map<String, ServiceKind> PROGRAMS = Map.of("etcd", ServiceKind.STORE, "kube-apiserver",
             ServiceKind.APISERVER);
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         Path directory = Files.createDirectories(Path.of(Commands.argument(arguments)).toAbsolutePath());
-        JavaCommand java = session.java().get();
+        JavaCommand java = BuildCopy.copy(session.java().get(), directory.resolve(LIBRARIES));
         for (Map.Entry<String, ServiceKind> program : PROGRAMS.entrySet()) {
             TextFile.replace(directory.resolve(program.getKey()), launcher(program.getKey(), program.getValue(), java),
                     "rwxr-xr-x");
@@ -75,20 +81,24 @@ final class ExportAssetsCommand implements Action {
         try (InputStream script = ExportAssetsCommand.class.getResourceAsStream("envtest.sh")) {
             tests = new String(Objects.requireNonNull(script, "envtest.sh").readAllBytes(), UTF_8);
         }
-        String command = shellWords(java.start(List.of(NO_LOCAL_CONFIGURATION))) + " ${MYRIAD_JVM_FLAGS-"
-                + shellWords(java.smallProcessFlags()) + "}";
+        Path build = java.build();
+        String command = shellWords(java.start(List.of(NO_LOCAL_CONFIGURATION)), build) + " ${MYRIAD_JVM_FLAGS-"
+                + shellWords(java.smallProcessFlags(), build) + "}";
         return """
                 #!/bin/sh
                 # Myriad's %1$s with the flags of %2$s. Written by 'myriad export assets'.
                 # It is a small process, as tests need it. For more: MYRIAD_JVM_FLAGS="-Xmx8g" %2$s ...
-                # Not ':', whose failing redirection would end some shells without the message.
-                if ! true 2> /dev/null > %3$s; then
-                  echo "%2$s: this build of Myriad no longer exists; run 'myriad export assets' again" >&2
+
+                # The jars are beside this script, or else where it was written.
+                build=${0%%/*}/%4$s
+                [ -d "$build" ] || build=%3$s
+                if [ ! -d "$build" ] || [ ! -x %10$s ]; then
+                  echo "%2$s: $build or its Java runtime no longer exists; run 'myriad export assets' again" >&2
                   exit 1
                 fi
                 # Tests ask which flags there are before each start.
-                if [ "$*" = --help ] && [ -r %4$s ]; then
-                  exec cat %4$s
+                if [ "$*" = --help ] && [ -r "$build/text/%2$s --help" ]; then
+                  exec cat "$build/text/%2$s --help"
                 fi
                 run() {
                   exec %5$s "$@" --spring.main.web-application-type=none
@@ -100,13 +110,16 @@ final class ExportAssetsCommand implements Action {
                 %6$s
                 %7$s "$@"
                 exec %5$s %8$s "$@"
-                """.formatted(kind.key(), program, Supervisor.shellWord(java.build().resolve("used").toString()),
-                Supervisor.shellWord(java.build().resolve("text").resolve(program + " --help").toString()), command,
-                tests, kind == ServiceKind.STORE ? "host_store" : "join_store", shellWords(arguments),
-                shellWords(java.ofCommand()));
+                """.formatted(kind.key(), program, Supervisor.shellWord(build.toString()), LIBRARIES, command, tests,
+                kind == ServiceKind.STORE ? "host_store" : "join_store", shellWords(arguments, build),
+                shellWords(java.ofCommand(), build), shellWords(List.of(java.java().toString()), build));
     }
 
-    private static String shellWords(List<String> words) {
-        return words.stream().map(Supervisor::shellWord).collect(Collectors.joining(" "));
+    /** Quotes words for the shell, with the variable {@code build} in place of that directory. */
+    private static String shellWords(List<String> words, Path build) {
+        return words.stream()
+                .map(word -> Stream.of(word.split(Pattern.quote(build.toString()), -1)).map(Supervisor::shellWord)
+                        .collect(Collectors.joining("\"$build\"")))
+                .collect(Collectors.joining(" "));
     }
 }

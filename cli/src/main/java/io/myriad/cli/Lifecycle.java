@@ -112,6 +112,15 @@ final class Lifecycle {
         awaitReady(supervisor.exits().size(), waitLimit);
     }
 
+    /**
+     * Frees the space of a clone's snapshot once all members have imported it. The empty file stays until the next
+     * start, since the store would be restarted if its flags changed.
+     */
+    void releaseInitialSnapshot() throws IOException, InterruptedException {
+        await(API_LIMIT, supervisor.exits().size(), cluster.components(ServiceKind.STORE).toList());
+        Files.write(cluster.directory().initialSnapshot(), new byte[0]);
+    }
+
     /** Whether all services report that they are ready. */
     boolean isReady() {
         return cluster.components()

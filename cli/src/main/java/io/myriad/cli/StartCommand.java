@@ -1,6 +1,7 @@
 package io.myriad.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -48,8 +49,10 @@ final class StartCommand implements Action {
             Optional<String> occupied = state.cluster().ports().firstOccupied(state.cluster().listen());
             if (occupied.isPresent()) {
                 throw new UserError(
-                        "port " + occupied.get() + " of cluster '" + name + "' is in use by another program");
+                        "port " + occupied.get() + " of cluster '" + name
+                                + "' is in use by another program; stop that program, and start the cluster again");
             }
+            Files.deleteIfExists(state.cluster().directory().initialSnapshot());
             ServiceCheck.run(session, state.cluster(), state.cluster().components().map(Component::kind));
             session.progress().line("Starting cluster \"" + name + "\" ...");
             new Lifecycle(session, state).start(wait, copy);

@@ -22,7 +22,7 @@ import io.myriad.control.client.ApiRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * {@code train DIR}, used only by {@code ./myriad}: the training run for the JVM's ahead-of-time cache. It takes a
+ * {@code train DIR}, used only by {@code dist/build.sh}: the training run for the JVM's ahead-of-time cache. It takes a
  * temporary cluster through its whole lifecycle, in JVMs that record loaded classes and method profiles and write the
  * cache on exit. Only code that runs here starts fast later and is known to the C2 compiler, so the cluster is just
  * large enough to use C2, and runs enough pods to reveal the hot methods.

@@ -1,5 +1,7 @@
 package io.myriad.cli;
 
+import java.util.Objects;
+
 import picocli.CommandLine.ParseResult;
 
 /** {@code version}: prints the versions of Myriad and of the Kubernetes API. */
@@ -9,8 +11,14 @@ final class VersionCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) {
-        String version = Myriad.class.getPackage().getImplementationVersion();
-        session.terminal().out().println(
-                "myriad " + (version == null ? "unknown" : version) + " (Kubernetes " + KUBERNETES_VERSION + ")");
+        session.terminal().out().println(text());
+    }
+
+    static String text() {
+        return "myriad " + version() + " (Kubernetes " + KUBERNETES_VERSION + ")";
+    }
+
+    static String version() {
+        return Objects.requireNonNullElse(Myriad.class.getPackage().getImplementationVersion(), "unknown");
     }
 }

@@ -102,7 +102,7 @@ supervise() {
     rotate
     # Marks the builds as in use, so that no newer one clears them away.
     sed -n "s/.*'@\([^']*\)\/services.jvmargs'.*/\1/p" "$run"/*.command 2> /dev/null | sort -u | while read -r build; do
-      [ ! -d "$build" ] || touch "$build/used"
+      [ ! -w "$build/used" ] || touch "$build/used"
     done
     sleep "$tick_seconds" &
     sleeper=$!

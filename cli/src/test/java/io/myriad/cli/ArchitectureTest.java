@@ -22,13 +22,16 @@ final class ArchitectureTest {
         layeredArchitecture().consideringOnlyDependenciesInLayers()
                 .layer("commands").definedBy("io.myriad.cli")
                 .layer("bench").definedBy("io.myriad.cli.bench")
+                .layer("operations")
+                .definedBy("io.myriad.cli.snapshot", "io.myriad.cli.debug", "io.myriad.cli.installation")
                 .layer("clusters").definedBy("io.myriad.cli.cluster", "io.myriad.cli.api", "io.myriad.cli.kubeconfig")
                 .layer("base").definedBy("io.myriad.cli.settings", "io.myriad.cli.process", "io.myriad.cli.terminal",
                         "io.myriad.cli.error")
                 .ensureAllClassesAreContainedInArchitecture()
                 .whereLayer("commands").mayNotBeAccessedByAnyLayer()
                 .whereLayer("bench").mayOnlyBeAccessedByLayers("commands")
-                .whereLayer("clusters").mayOnlyBeAccessedByLayers("commands")
+                .whereLayer("operations").mayOnlyBeAccessedByLayers("commands")
+                .whereLayer("clusters").mayOnlyBeAccessedByLayers("commands", "operations")
                 .check(CLASSES);
     }
 
@@ -36,7 +39,9 @@ final class ArchitectureTest {
     @Test
     void usesNoSpringAndFabric8OnlyForOtherClusters() {
         noClasses().should().dependOnClassesThat().resideInAPackage("org.springframework..").check(CLASSES);
-        noClasses().that().haveNameNotMatching(".*\\.(UserKubeconfig|SecretFiles)").should().dependOnClassesThat()
+        noClasses().that()
+                .haveNameNotMatching(".*\\.(UserKubeconfig|HostCluster|SecretFiles|HelmRelease|ReleaseObjects)")
+                .should().dependOnClassesThat()
                 .resideInAPackage("io.fabric8..").check(CLASSES);
     }
 

@@ -540,6 +540,14 @@ final class MyriadTest {
     }
 
     @Test
+    void theManualPageHasEveryCommandThatTheHelpHas() {
+        assertThat(myriad("man")).isZero();
+        assertThat(out.toString(UTF_8)).startsWith(".TH MYRIAD 1")
+                .contains(".SS \\&myriad snapshot save FILE\n", ".B \\&\\-\\-from\\-snapshot FILE\n")
+                .doesNotContain("myriad train");
+    }
+
+    @Test
     void writesCertificatesForOthers() {
         Path certificates = directory.resolve("certificates");
 
@@ -566,11 +574,11 @@ final class MyriadTest {
                 .contains("server: https://192.0.2.10:6444").doesNotContain("apiserver:6443");
         assertThat(CertificateAuthority.names(Pem.readCertificate(directory.resolve("certificates/apiserver.crt")),
                 List.of("192.0.2.10"))).isTrue();
-        for (String wrong : List.of("192.0.2.10", "api.example.com:6443", "[2001:db8::1]:6443", "0.0.0.0:6443",
+        for (String wrong : List.of("192.0.2.10", "api_example:6443", "[2001:db8::1]:6443", "0.0.0.0:6443",
                 "192.0.2.10:65536")) {
             command[5] = wrong;
             assertThat(complaint(command)).isEqualTo("myriad: --endpoint: '" + wrong
-                    + "' is not valid: must be an IPv4 address and a port, such as 192.0.2.10:6443\n");
+                    + "' is not valid: must be an IPv4 address or a DNS name, and a port, such as 192.0.2.10:6443\n");
         }
     }
 

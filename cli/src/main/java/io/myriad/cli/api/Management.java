@@ -22,6 +22,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** A client for a service's Actuator, over plain HTTP on the loopback interface. */
 public final class Management {
     private static final int TIMEOUT_MILLIS = 2_000;
+    /** An overloaded service takes long for its metrics or a thread dump. */
+    private static final int PAGE_TIMEOUT_MILLIS = 20_000;
 
     private final int port;
 
@@ -86,6 +88,25 @@ public final class Management {
             }
         } catch (IOException | NumberFormatException e) {
             return false;
+        }
+    }
+
+    /**
+     * Returns the body of an endpoint's response.
+     *
+     * @throws IOException with the body, if the response is not successful
+     */
+    public byte[] read(String endpoint, String mediaType) throws IOException {
+        HttpURLConnection connection = open("/actuator/" + endpoint);
+        connection.setReadTimeout(PAGE_TIMEOUT_MILLIS);
+        connection.setRequestProperty("Accept", mediaType);
+        boolean successful = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        try (InputStream in = successful ? connection.getInputStream() : connection.getErrorStream()) {
+            byte[] body = in == null ? new byte[0] : in.readAllBytes();
+            if (!successful) {
+                throw new IOException("status " + connection.getResponseCode() + ": " + new String(body, UTF_8));
+            }
+            return body;
         }
     }
 

@@ -28,7 +28,7 @@ public final class AdminClients {
     }
 
     /** Creates a client that tries each server once. It does not use {@code admin.conf}, which users may edit. */
-    static ApiClient of(Pki pki, List<String> servers) throws IOException {
+    public static ApiClient of(Pki pki, List<String> servers) throws IOException {
         CredentialChain admin = CredentialChain
                 .of(Credential.read(pki.certificate(Pki.Identity.ADMIN), pki.key(Pki.Identity.ADMIN)));
         TrustManager trust;

@@ -34,7 +34,6 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     public static final String ADDRESS = "127.0.0.1";
     /** Nodes are named {@code node-0}, {@code node-1}, and so on. */
     public static final String NODE_NAME_PREFIX = "node-";
-    private static final String SERVICE_RANGE_FLAG = "service-cluster-ip-range";
     private static final String IPV4_PODS = "10.128.0.0/9";
     private static final String IPV6_PODS = "fd00:10:128::/48";
     /** The name of the single process of a cluster with one replica of each service. */
@@ -80,7 +79,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** Returns the service CIDRs. */
     public ServiceRange serviceRange() {
-        return extraFlag(ServiceKind.APISERVER, SERVICE_RANGE_FLAG).map(ServiceRange::new).orElse(ServiceRange.DEFAULT);
+        return extraFlag(ServiceKind.APISERVER, ServiceRange.FLAG).map(ServiceRange::new).orElse(ServiceRange.DEFAULT);
     }
 
     /**
@@ -89,7 +88,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
      */
     Optional<String> simulatedPodRanges() {
         return extraFlag(ServiceKind.CONTROLLER, "cluster-cidr")
-                .or(() -> extraFlag(ServiceKind.APISERVER, SERVICE_RANGE_FLAG)
+                .or(() -> extraFlag(ServiceKind.APISERVER, ServiceRange.FLAG)
                         .map(ranges -> Stream.of(ranges.split(","))
                                 .map(range -> range.contains(":") ? IPV6_PODS : IPV4_PODS)
                                 .distinct().collect(Collectors.joining(","))))

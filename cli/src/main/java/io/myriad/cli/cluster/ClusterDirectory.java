@@ -59,6 +59,16 @@ public record ClusterDirectory(Path root) {
         return root.resolve("data");
     }
 
+    /** Returns the etcd snapshot that the store members of a clone begin with. */
+    public Path initialSnapshot() {
+        return data().resolve("initial.db");
+    }
+
+    /** Returns the path of a file relative to this directory. */
+    public String relative(Path file) {
+        return root.relativize(file).toString();
+    }
+
     /** Returns the log directory, which has one file per process. */
     public Path logs() {
         return root.resolve("logs");

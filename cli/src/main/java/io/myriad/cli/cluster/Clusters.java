@@ -26,7 +26,7 @@ import io.myriad.files.TextFile;
  */
 public final class Clusters {
     /** The free disk space that a new cluster needs. Below 48 MiB the store rejects new data. */
-    private static final long NEEDED_BYTES = 64L << 20;
+    public static final long NEEDED_BYTES = 64L << 20;
 
     private final Path directory;
 

@@ -30,7 +30,7 @@ import io.myriad.files.TextFile;
  * Copies the files that flags name into a new cluster's directory, as {@code files/SERVICE/FLAG/NAME}. The cluster then
  * starts without the originals, and a backup of its directory has its encryption keys.
  */
-final class FlagFiles {
+public final class FlagFiles {
     /**
      * The keys in admission configurations and kubeconfigs whose values are paths, relative to the file that contains
      * them.
@@ -45,7 +45,7 @@ final class FlagFiles {
      *
      * @throws UserError if a file cannot be copied
      */
-    static ExtraFlags copy(ExtraFlags flags, ClusterDirectory cluster) {
+    public static ExtraFlags copy(ExtraFlags flags, ClusterDirectory cluster) {
         return flags.map((String service, Flag flag) -> {
             try {
                 return flag.namesInput() ? flag.with(cluster.root().relativize(copy(service, flag, cluster))) : flag;

@@ -1,12 +1,12 @@
 package io.myriad.cli.cluster;
 
 import java.io.File;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.sun.management.OperatingSystemMXBean;
@@ -25,9 +25,10 @@ import io.myriad.cli.settings.ClusterSize;
  * short pauses: tiered compilation with C2, and ZGC, which returns memory to the system ({@code HeapSizer}).
  *
  * @param java the java executable
- * @param build the directory with the jars, {@code services.jvmargs} and the cache
+ * @param build the directory with the jars, the JVM flags and, once they are recorded, the caches
+ * @param recording the file to which the JVMs write what they load and run, from which the caches are then created
  */
-public record JavaCommand(Path java, Path build) {
+public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The largest number of nodes for which a cluster counts as small. */
     public static final int SMALL_CLUSTER_NODES = 200;
     /**
@@ -61,13 +62,19 @@ public record JavaCommand(Path java, Path build) {
     private static final List<String> SMALL_HEAP = List.of("-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
             "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30");
 
+    /** Creates a command that records nothing. */
+    public JavaCommand(Path java, Path build) {
+        this(java, build, Optional.empty());
+    }
+
     /** Returns the java executable and the build that this command was started from. */
     public static JavaCommand ofThisProcess() {
         String build = System.getProperty("myriad.build");
         if (build == null) {
             throw new IllegalStateException("the system property myriad.build is not set: start this through ./myriad");
         }
-        return new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"), Path.of(build));
+        return new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"), Path.of(build),
+                Optional.ofNullable(System.getProperty("myriad.aotconf")).map(Path::of));
     }
 
     /** Returns the command line of a cluster's process. */
@@ -101,12 +108,20 @@ public record JavaCommand(Path java, Path build) {
 
     /** Returns the command line of this build's {@code myriad} command, without arguments. */
     public List<String> ofCommand() {
-        return List.of(java.toString(), "@" + build.resolve("cli.jvmargs"), "io.myriad.cli.Myriad");
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-cp", build.resolve("cli.jar").toString(),
+                "@" + build.resolve("cli.jvmargs"), FIRST_COMPILER.getFirst()));
+        command.addAll(cache("cli.aot"));
+        command.add("io.myriad.cli.Myriad");
+        return command;
     }
 
     /** Returns the java command with this build's flags and the given ones, without a main class. */
     public List<String> start(List<String> jvmFlags) {
-        List<String> command = new ArrayList<>(List.of(java.toString(), flagsFile()));
+        List<String> command = new ArrayList<>(
+                List.of(java.toString(), "-cp", build.resolve("services.jar").toString(), flagsFile()));
+        recording.ifPresent(file -> command
+                .addAll(List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + file, "-Dmyriad.recording=true")));
+        command.addAll(cache("services.aot"));
         command.addAll(jvmFlags);
         return command;
     }
@@ -117,9 +132,8 @@ public record JavaCommand(Path java, Path build) {
      *
      * @param interactive whether its stderr is a terminal with cursor control
      */
-    public List<String> ofLoad(boolean interactive) throws IOException {
-        String classPath = Files.readString(build.resolve("classpath")).strip() + File.pathSeparator
-                + System.getProperty("java.class.path");
+    public List<String> ofLoad(boolean interactive) {
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("cli.jar");
         List<String> flags = new ArrayList<>(COLLECTOR);
         flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
@@ -135,10 +149,13 @@ public record JavaCommand(Path java, Path build) {
 
     /** Returns the flags for G1, with the startup cache for it in place of the general one if the build has both. */
     private List<String> smallCollector() {
-        Path cache = build.resolve("services-g1.aot");
-        return Files.exists(cache)
-                ? Stream.concat(SMALL_COLLECTOR.stream(), Stream.of("-XX:AOTCache=" + cache)).toList()
-                : SMALL_COLLECTOR;
+        return Stream.concat(SMALL_COLLECTOR.stream(), cache("services-g1.aot").stream()).toList();
+    }
+
+    /** Returns the flag for a startup cache; none while it does not exist or is being recorded. */
+    private List<String> cache(String name) {
+        Path cache = build.resolve(name);
+        return recording.isEmpty() && Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
     }
 
     private static long heapMebibytes(Cluster.ProcessSpec process, long machineMebibytes) {

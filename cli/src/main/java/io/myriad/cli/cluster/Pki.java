@@ -24,6 +24,7 @@ import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
+import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -189,6 +190,47 @@ public record Pki(Path directory) {
         }
     }
 
+    /** Returns the files from which all others can be issued: the CAs and the service account keys. */
+    public List<Path> keyFiles() {
+        List<Path> files = new ArrayList<>(List.of(serviceAccountKey(), serviceAccountPublicKey()));
+        for (Authority authority : Authority.values()) {
+            files.addAll(List.of(key(authority), certificate(authority)));
+        }
+        return files;
+    }
+
+    /** Checks that the {@link #keyFiles} can be parsed. */
+    public void checkKeys() throws IOException {
+        for (Authority authority : Authority.values()) {
+            Credential.read(certificate(authority), key(authority));
+        }
+        Pem.readPrivateKey(serviceAccountKey());
+        TextFile.readAscii(serviceAccountPublicKey());
+    }
+
+    /** Whether another PKI has the same {@link #keyFiles}. */
+    public boolean hasKeysOf(Pki other) throws IOException {
+        for (Path file : keyFiles()) {
+            if (Files.mismatch(file, other.directory.resolve(directory.relativize(file))) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Copies the {@link #keyFiles} to another PKI, whose next {@link #ensure} issues its certificates again. */
+    public void copyKeysTo(Pki target) throws IOException {
+        target.createDirectories();
+        for (Path file : keyFiles()) {
+            Pem.writeSecret(target.directory.resolve(directory.relativize(file)), TextFile.readAscii(file));
+        }
+    }
+
+    private void createDirectories() throws IOException {
+        Files.createDirectories(directory.resolve("etcd"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
     /** Supplies the user's key pair. */
     public interface KeySource {
         KeyPair keys() throws IOException;
@@ -196,8 +238,7 @@ public record Pki(Path directory) {
 
     /** Performs the part of {@link #ensure} that the services need. */
     public void ensureServices(Request request, InstantSource clock) throws IOException {
-        Files.createDirectories(directory.resolve("etcd"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        createDirectories();
         Map<Authority, CertificateAuthority> authorities = new EnumMap<>(Authority.class);
         for (Authority authority : Authority.values()) {
             authorities.put(authority, ensure(authority, clock));

@@ -27,7 +27,7 @@ public enum ServiceKind {
             String peerUrl = cluster.url(component, Port.PEER);
             String members = cluster.components(STORE).map(store -> store.name() + "=" + cluster.url(store, Port.PEER))
                     .collect(Collectors.joining(","));
-            return List.of("--name=" + component.name(),
+            List<String> flags = new ArrayList<>(List.of("--name=" + component.name(),
                     "--data-dir=" + cluster.directory().data().resolve(component.name()),
                     "--listen-client-urls=" + clientUrl,
                     "--advertise-client-urls=" + clientUrl, "--listen-peer-urls=" + peerUrl,
@@ -42,7 +42,11 @@ public enum ServiceKind {
                     "--peer-trusted-ca-file=" + pki.certificate(Pki.Authority.STORE), "--peer-client-cert-auth=true",
                     // A small cache suffices: API servers cache all objects and read them only at startup.
                     "--value-cache-bytes=" + (4 << 20),
-                    management(cluster, component));
+                    management(cluster, component)));
+            if (Files.exists(cluster.directory().initialSnapshot())) {
+                flags.add("--initial-snapshot=" + cluster.directory().initialSnapshot());
+            }
+            return flags;
         }
     },
     /** The replacement for kube-apiserver. */

@@ -10,6 +10,8 @@ import io.myriad.api.value.Cidr;
  * @param text one CIDR, or two separated by a comma, as in {@code --service-cluster-ip-range}
  */
 public record ServiceRange(String text) {
+    /** The name of the API server's flag. */
+    public static final String FLAG = "service-cluster-ip-range";
     /** The range of clusters that do not set the flag. */
     public static final ServiceRange DEFAULT = new ServiceRange("10.96.0.0/16");
 
@@ -17,7 +19,7 @@ public record ServiceRange(String text) {
      * Returns the cluster IP of the {@code kubernetes} Service; empty if the range is invalid, which the API server
      * reports.
      */
-    Optional<String> apiServerAddress() {
+    public Optional<String> apiServerAddress() {
         return address(1);
     }
 

@@ -197,7 +197,7 @@ public final class Supervisor {
     public void restart(String name, String reason, Duration grace) throws IOException {
         Optional<ProcessIdentity> before = process(name);
         if (before.isPresent()) {
-            TextFile.replace(runDirectory.resolve(name + ".requested"), reason + "\n");
+            expectExit(name, reason);
             end(List.of(before.get()), grace);
         }
         boolean again = await(RESTART_LIMIT, () -> {
@@ -210,6 +210,11 @@ public final class Supervisor {
         if (!again) {
             throw new IOException(name + " was not restarted within " + RESTART_LIMIT.toSeconds() + " s");
         }
+    }
+
+    /** Makes a process's next exit count as requested rather than as a failure. */
+    public void expectExit(String name, String reason) throws IOException {
+        TextFile.replace(runDirectory.resolve(name + ".requested"), reason + "\n");
     }
 
     /** Returns the recorded process exits, oldest first. */

@@ -35,6 +35,12 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
      */
     public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,
             Optional<Path> configFile) {
+        return resolve(flags, environment, configFile, ConfigFile.NONE);
+    }
+
+    /** Resolves the settings from all sources, with a snapshot's settings in place of the defaults. */
+    public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,
+            Optional<Path> configFile, ConfigFile snapshot) {
         Map<Setting, String> values = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
             values.put(setting, setting.defaultValue());
@@ -43,6 +49,7 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
                 .or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE)).filter(file -> !file.isEmpty())
                         .map(Path::of))
                 .map(ConfigFile::read).orElse(ConfigFile.NONE);
+        values.putAll(snapshot.settings());
         values.putAll(config.settings());
         for (Setting setting : Setting.values()) {
             String value = environment.get(setting.variable());
@@ -51,7 +58,7 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
             }
         }
         flags.forEach((setting, value) -> values.put(setting, setting.check(value, setting.flag())));
-        return of(values, config.extraFlags());
+        return of(values, snapshot.extraFlags().overriddenBy(config.extraFlags()));
     }
 
     /** Returns a copy with service flags from the command line, which replace those of the same name from the file. */

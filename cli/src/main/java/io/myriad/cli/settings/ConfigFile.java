@@ -36,9 +36,9 @@ import io.myriad.files.TextFile;
  * @param settings the settings in the file
  * @param extraFlags the service flags in the file
  */
-record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
+public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
     /** The empty configuration, used if no file is given. */
-    static final ConfigFile NONE = new ConfigFile(Map.of(), ExtraFlags.NONE);
+    public static final ConfigFile NONE = new ConfigFile(Map.of(), ExtraFlags.NONE);
     static final String API_VERSION = "config.myriad.io/v1alpha1";
     static final String KIND = "Cluster";
     /** The YAML 1.1 booleans, which Kubernetes tools accept. */
@@ -50,12 +50,20 @@ record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
      *
      * @throws UserError naming file, line and key if the file is unreadable, is not YAML or is invalid
      */
-    static ConfigFile read(Path file) {
+    public static ConfigFile read(Path file) {
         try {
             return parse(file, TextFile.read(file));
         } catch (IOException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Renders the file. */
+    public String text() {
+        StringBuilder text = new StringBuilder("apiVersion: " + API_VERSION + "\nkind: " + KIND + "\n");
+        settings.forEach((setting, value) -> text.append(setting.key()).append(": '").append(value.replace("'", "''"))
+                .append("'\n"));
+        return text + ExtraFlagsYaml.write(extraFlags);
     }
 
     /** Parses the text of a configuration file. */

@@ -19,6 +19,8 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
     public static final ExtraFlags NONE = new ExtraFlags(Map.of());
     /** The key in configuration and state files. */
     public static final String KEY = "extraFlags";
+    /** The API server's flag for its encryption keys, without which the stored data cannot be read. */
+    public static final String ENCRYPTION = "encryption-provider-config";
     /** The service names, as shown by {@code myriad status}. */
     public static final List<String> SERVICES = List.of("store", "apiserver", "controller", "scheduler",
             "hollow-nodes");

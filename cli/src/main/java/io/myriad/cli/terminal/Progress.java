@@ -60,6 +60,11 @@ public final class Progress {
             detail = text.isEmpty() ? "" : " " + text;
         }
 
+        /** Shows how much of a transfer is done. */
+        public void bytes(long done, long total) {
+            detail("(" + (done >> 20) + " of " + (total >> 20) + " MiB)");
+        }
+
         private void begin() {
             if (terminal.interactive()) {
                 animation.start();

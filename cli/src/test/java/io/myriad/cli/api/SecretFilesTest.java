@@ -87,7 +87,8 @@ final class SecretFilesTest {
     }
 
     private SecretFiles files() throws IOException {
-        return SecretFiles.inPod("https://127.0.0.1:" + server.getAddress().getPort(), pod, "pki");
+        return new SecretFiles(HostCluster.ofServiceAccount("https://127.0.0.1:" + server.getAddress().getPort(), pod),
+                "pki");
     }
 
     private void handle(HttpExchange exchange) throws IOException {

@@ -297,7 +297,7 @@ final class ClusterTest {
         Cluster large = create("large", new ClusterSize(1000, 1, 1, 1, 1, false)).cluster();
 
         assertThat(java.of(small.processes().getFirst(), small.size(), 24 << 10)).containsExactly("/jdk/bin/java",
-                "@/build/services.jvmargs",
+                "-cp", "/build/services.jar", "@/build/services.jvmargs",
                 "-XX:+UseG1GC", "-XX:-UseCompressedOops", "-XX:G1PeriodicGCInterval=20000",
                 "-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12", "-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30", "-Xmx14745m",

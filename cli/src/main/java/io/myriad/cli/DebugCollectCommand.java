@@ -1,0 +1,56 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.debug.DebugArchive;
+import io.myriad.cli.installation.Installation;
+import io.myriad.cli.terminal.Json;
+
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.group;
+import static io.myriad.cli.CommandSpecs.outputOption;
+
+/** {@code debug collect [FILE]}. */
+final class DebugCollectCommand implements Action {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
+            .withZone(ZoneOffset.UTC);
+
+    static CommandSpec spec() {
+        return group("debug", "Diagnose a cluster.").addSubcommand("collect", InstallationOptions
+                .addTo(command(new DebugCollectCommand(),
+                        "Write logs, metrics, thread dumps and versions into one archive, without secrets."))
+                .addPositional(PositionalParamSpec.builder().paramLabel("FILE").type(String.class).index("0")
+                        .arity("0..1").description("the archive to write (myriad-debug-TIME.zip)").build())
+                .addOption(outputOption()));
+    }
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Path file = Path.of(
+                arguments.matchedPositionalValue(0, "myriad-debug-" + TIME.format(session.clock().instant()) + ".zip"));
+        String versions = String.join("\n", VersionCommand.text(), "Java " + Runtime.version(),
+                String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
+                        System.getProperty("os.arch")),
+                Runtime.getRuntime().availableProcessors() + " processors", "");
+        try (Installation installation = InstallationOptions.open(arguments, session)) {
+            List<String> errors = DebugArchive.write(file, installation, versions, session.progress());
+            if (!errors.isEmpty()) {
+                session.progress()
+                        .line(errors.size() + " items could not be read; errors.txt in the archive lists them.");
+            }
+            session.terminal().out().println(Commands.output(arguments) == Commands.OutputFormat.json
+                    ? Json.of(new TreeMap<>(Map.of("file", file, "errors", errors)))
+                    : file.toString());
+        }
+    }
+}

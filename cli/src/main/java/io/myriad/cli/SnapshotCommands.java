@@ -1,0 +1,102 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.cluster.Clusters;
+import io.myriad.cli.installation.Installation;
+import io.myriad.cli.settings.Setting;
+import io.myriad.cli.snapshot.Backup;
+import io.myriad.cli.snapshot.Restore;
+import io.myriad.cli.snapshot.SnapshotFile;
+import io.myriad.cli.snapshot.SnapshotManifest;
+import io.myriad.cli.terminal.Json;
+import io.myriad.cli.terminal.TextTable;
+import io.myriad.files.ControlCharacters;
+
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.group;
+import static io.myriad.cli.CommandSpecs.outputOption;
+import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.CommandSpecs.text;
+
+/** {@code snapshot save}, {@code snapshot restore} and {@code snapshot status}. */
+final class SnapshotCommands {
+    /** Longer than for a start: pods may have to be replaced, and all informers list again. */
+    private static final String DEFAULT_WAIT = "10m";
+
+    private SnapshotCommands() {}
+
+    static CommandSpec spec() {
+        return group("snapshot", "Save, restore or inspect a snapshot of a cluster's data and keys.")
+                .addSubcommand("save", InstallationOptions
+                        .addTo(command(SnapshotCommands::save, "Save a snapshot while the cluster is running."))
+                        .addPositional(positional("FILE", "the archive to write; it has every Secret and key"))
+                        .addOption(outputOption()))
+                .addSubcommand("restore", InstallationOptions
+                        .addTo(command(SnapshotCommands::restore,
+                                "Replace the data of a running cluster with a snapshot. Later changes are lost."))
+                        .addPositional(positional("FILE", "the snapshot"))
+                        .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
+                                "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")")))
+                .addSubcommand("status", command(SnapshotCommands::status, "Verify a snapshot and describe it.")
+                        .addPositional(positional("FILE", "the snapshot")).addOption(outputOption()));
+    }
+
+    private static void save(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Path file = Path.of(Commands.argument(arguments));
+        try (Installation installation = InstallationOptions.open(arguments, session)) {
+            print(new Backup(installation, session.progress(), VersionCommand.version(), session.clock()).save(file),
+                    file, arguments, session);
+        }
+    }
+
+    private static void restore(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Duration limit = Commands.waitLimit(arguments, DEFAULT_WAIT);
+        try (SnapshotFile snapshot = SnapshotFile.open(Path.of(Commands.argument(arguments)), VersionCommand.version());
+                Clusters.Lock _ = InstallationOptions.isLocal(arguments)
+                        ? session.clusters().lock(Commands.clusterName(arguments, session))
+                        : null;
+                Installation installation = InstallationOptions.open(arguments, session)) {
+            boolean newKeys = new Restore(installation, snapshot, session.progress(), session.random().nextLong() | 1,
+                    limit).run();
+            session.progress().line("Restored " + installation.description() + " to " + snapshot.manifest().created()
+                    + "."
+                    + (newKeys ? " It now has the snapshot's keys, so copies of its kubeconfig need renewing." : ""));
+        }
+    }
+
+    private static void status(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Path file = Path.of(Commands.argument(arguments));
+        try (SnapshotFile snapshot = SnapshotFile.open(file, VersionCommand.version())) {
+            session.progress().step("Verifying " + file, step -> {
+                snapshot.readData(step, (offset, chunk) -> {});
+                return "";
+            });
+            print(snapshot.manifest(), file, arguments, session);
+        }
+    }
+
+    private static void print(SnapshotManifest manifest, Path file, ParseResult arguments, Session session)
+            throws IOException {
+        long bytes = Files.size(file);
+        if (Commands.output(arguments) == Commands.OutputFormat.json) {
+            Map<String, Object> fields = manifest.fields();
+            fields.put("bytes", bytes);
+            session.terminal().out().println(Json.of(fields));
+            return;
+        }
+        TextTable table = new TextTable("SOURCE", "CREATED", "VERSION", "REVISION", "KEYS", "SIZE");
+        table.row(ControlCharacters.escape(manifest.source()), manifest.created().toString(),
+                ControlCharacters.escape(manifest.version()), Long.toString(manifest.revision()),
+                Long.toString(manifest.keys()), String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20)));
+        session.terminal().out().print(table);
+    }
+}

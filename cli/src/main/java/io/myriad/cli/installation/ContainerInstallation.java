@@ -1,0 +1,109 @@
+package io.myriad.cli.installation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.cluster.ServiceRange;
+import io.myriad.cli.settings.ConfigFile;
+import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.Setting;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/** What Compose and the chart have in common: services run in Myriad's images, and commands can be run beside them. */
+abstract sealed class ContainerInstallation implements Installation permits ComposeProject, HelmRelease {
+    static final int STORE_PORT = 2379;
+    /** The time limit for one request to Docker or to the host cluster. */
+    static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
+    /** The number of lines of each container's log that are collected. */
+    static final int LOG_LINES = 50_000;
+    /** The images have no HTTP client. The management port needs no certificate on the loopback address. */
+    private static final String GET = "exec 3<> /dev/tcp/127.0.0.1/$0"
+            + " && printf 'GET /actuator/%s HTTP/1.0\\r\\nAccept: %s\\r\\n\\r\\n' \"$1\" \"$2\" >&3 && cat <&3";
+    private static final String END_OF_HEADERS = "\r\n\r\n";
+
+    /** Runs a command in an instance's container, and returns its output. */
+    abstract byte[] exec(Instance instance, String... command) throws IOException, InterruptedException;
+
+    /** Returns the service that has this name in Compose and in the chart's labels. */
+    static Optional<ServiceKind> kind(String name) {
+        return Stream.of(ServiceKind.values()).filter(kind -> name.matches(kind.key() + "(-\\d+)?")).findFirst();
+    }
+
+    @Override
+    public byte[] readFile(Instance instance, String path) throws IOException, InterruptedException {
+        return exec(instance, "cat", path);
+    }
+
+    @Override
+    public byte[] actuator(Instance instance, String endpoint, String mediaType)
+            throws IOException, InterruptedException {
+        String port = instance.flag("management-port").orElseThrow(() -> new IOException("no --management-port"));
+        byte[] response = exec(instance, "bash", "-c", GET, port, endpoint, mediaType);
+        String text = new String(response, ISO_8859_1);
+        int headers = text.indexOf(END_OF_HEADERS);
+        String status = text.lines().findFirst().orElse("no response");
+        if (headers < 0 || !status.contains(" 200 ")) {
+            throw new IOException(status + (headers < 0 ? "" : ": " + text.substring(headers).strip()));
+        }
+        return Arrays.copyOfRange(response, headers + END_OF_HEADERS.length(), response.length);
+    }
+
+    /** A clone has one process, and inherits only the settings without which the data would be misread. */
+    @Override
+    public ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException {
+        Map<Setting, String> settings = new EnumMap<>(Setting.class);
+        settings.put(Setting.NODES, flag(ServiceKind.HOLLOW_NODES, "nodes").orElse("0"));
+        if (copy(ServiceKind.HOLLOW_NODES, "behavior", target.behavior())) {
+            settings.put(Setting.BEHAVIOR, target.relative(target.behavior()));
+        }
+        if (copy(ServiceKind.SCHEDULER, "config", target.scheduling())) {
+            settings.put(Setting.SCHEDULING, target.relative(target.scheduling()));
+        }
+        String apiserver = ServiceKind.APISERVER.key();
+        ExtraFlags flags = ExtraFlags.NONE;
+        Optional<String> range = flag(ServiceKind.APISERVER, ServiceRange.FLAG);
+        if (range.isPresent() && !range.get().equals(ServiceRange.DEFAULT.text())) {
+            flags = flags.plus(apiserver, new ExtraFlags.Flag(ServiceRange.FLAG, range.get()));
+        }
+        Path encryption = target.root().resolve("encryption.yaml");
+        if (copy(ServiceKind.APISERVER, ExtraFlags.ENCRYPTION, encryption)) {
+            flags = flags.plus(apiserver, new ExtraFlags.Flag(ExtraFlags.ENCRYPTION, target.relative(encryption)));
+        }
+        return new ConfigFile(settings, flags);
+    }
+
+    private Optional<String> flag(ServiceKind kind, String name) {
+        return instances(kind).stream().flatMap(instance -> instance.flag(name).stream()).findFirst();
+    }
+
+    /** Copies the file that a flag names from the first replica that runs. Returns false without the flag. */
+    private boolean copy(ServiceKind kind, String flag, Path target) throws IOException, InterruptedException {
+        IOException failure = null;
+        for (Instance instance : instances(kind)) {
+            Optional<String> path = instance.flag(flag);
+            try {
+                if (path.isPresent()) {
+                    Files.write(target, readFile(instance, path.get()));
+                    return true;
+                }
+            } catch (IOException e) {
+                failure = new IOException("cannot read the file of --" + flag + " from " + instance.name() + " ("
+                        + e.getMessage() + "); repeat the command when it is running", e);
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return false;
+    }
+}

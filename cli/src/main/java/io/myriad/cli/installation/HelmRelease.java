@@ -1,0 +1,229 @@
+package io.myriad.cli.installation;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.client.LocalPortForward;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
+
+import io.myriad.cli.api.HostCluster;
+import io.myriad.cli.api.Polling;
+import io.myriad.cli.api.SecretFiles;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.terminal.Progress;
+import io.myriad.cli.terminal.TextTable;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The pods of a release of the chart, which are found by their labels. */
+public final class HelmRelease extends ContainerInstallation {
+    private static final String RELEASE = "app.kubernetes.io/instance";
+    private static final String COMPONENT = "app.kubernetes.io/component";
+    private static final String CHART = "helm.sh/chart";
+
+    private final HostCluster host;
+    private final String release;
+    private final Map<String, LocalPortForward> forwards = new HashMap<>();
+    private List<Pod> pods = List.of();
+
+    private HelmRelease(HostCluster host, String release) {
+        this.host = host;
+        this.release = release;
+    }
+
+    /**
+     * Finds the pods of a release, and takes ownership of the host cluster's client.
+     *
+     * @throws UserError if there are none
+     */
+    public static HelmRelease find(HostCluster host, String name) throws IOException {
+        HelmRelease release = new HelmRelease(host, name);
+        try {
+            release.listPods();
+            if (release.instances().isEmpty()) {
+                throw new UserError(release.description() + " has no pods at " + host.server()
+                        + "; check --namespace and --context with 'helm list --all-namespaces'");
+            }
+            return release;
+        } catch (IOException | UserError e) {
+            release.close();
+            throw e;
+        }
+    }
+
+    private void listPods() throws IOException {
+        pods = host.call("list pods", client -> client.pods().withLabel(RELEASE, release).list().getItems()).stream()
+                .filter(pod -> pod.getMetadata().getLabels().getOrDefault(CHART, "").startsWith("myriad-")).toList();
+    }
+
+    @Override
+    public String description() {
+        return "release '" + release + "' in namespace '" + host.namespace() + "'";
+    }
+
+    @Override
+    public List<Instance> instances() {
+        return pods.stream().filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .flatMap(pod -> kind(component(pod)).stream()
+                        .map(kind -> new Instance(name(pod), kind, pod.getSpec().getContainers().getFirst().getArgs())))
+                .toList();
+    }
+
+    private static String name(Pod pod) {
+        return pod.getMetadata().getName();
+    }
+
+    private static String component(Pod pod) {
+        return pod.getMetadata().getLabels().getOrDefault(COMPONENT, "");
+    }
+
+    /** Returns the name of the Secret with the keys, which is also that of the CronJob that renews them. */
+    private String pkiName() {
+        return pods.stream().flatMap(pod -> pod.getSpec().getVolumes().stream())
+                .filter(volume -> volume.getName().equals("pki") && volume.getSecret() != null)
+                .map(volume -> volume.getSecret().getSecretName()).findFirst().orElseThrow();
+    }
+
+    @Override
+    byte[] exec(Instance instance, String... command) throws IOException, InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        try (ExecWatch watch = host.call("run a command in pod " + instance.name(),
+                client -> client.pods().withName(instance.name()).inContainer(instance.kind().key())
+                        .writingOutput(output).writingError(errors).withReadyWaitTimeout(0).exec(command))) {
+            if (!Integer.valueOf(0).equals(watch.exitCode().get(REQUEST_LIMIT.toSeconds(), TimeUnit.SECONDS))) {
+                throw new IOException(errors.toString(UTF_8).strip());
+            }
+            return output.toByteArray();
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("cannot run a command in pod " + instance.name() + ": " + HostCluster.reason(e), e);
+        }
+    }
+
+    @Override
+    public InetSocketAddress storeAddress(Instance member) throws IOException {
+        LocalPortForward forward = forwards.remove(member.name());
+        if (forward != null) {
+            forward.close();
+        }
+        forward = host.call("forward a port to pod " + member.name(), client -> client.pods().withName(member.name())
+                .portForward(STORE_PORT, InetAddress.getLoopbackAddress(), 0));
+        forwards.put(member.name(), forward);
+        return new InetSocketAddress(forward.getLocalAddress(), forward.getLocalPort());
+    }
+
+    @Override
+    public Pki pki(Path scratch) throws IOException {
+        new SecretFiles(host, pkiName()).download(scratch);
+        return new Pki(scratch);
+    }
+
+    @Override
+    public Map<String, Source> diagnostics() {
+        Map<String, Source> sources = new TreeMap<>();
+        TextTable table = new TextTable("POD", "NODE", "PHASE", "CONTAINER", "READY", "RESTARTS", "IMAGE");
+        for (Pod pod : pods) {
+            for (ContainerStatus status : Stream.concat(pod.getStatus().getInitContainerStatuses().stream(),
+                    pod.getStatus().getContainerStatuses().stream()).toList()) {
+                table.row(name(pod), pod.getSpec().getNodeName(), pod.getStatus().getPhase(), status.getName(),
+                        String.valueOf(status.getReady()), String.valueOf(status.getRestartCount()), status.getImage());
+                String file = "logs/" + name(pod) + "." + status.getName();
+                sources.put(file + ".log", () -> log(pod, status.getName(), false));
+                if (status.getRestartCount() > 0) {
+                    sources.put(file + ".previous.log", () -> log(pod, status.getName(), true));
+                }
+            }
+        }
+        sources.put("pods.txt", () -> table.toString().getBytes(UTF_8));
+        sources.put("events.txt", this::events);
+        return sources;
+    }
+
+    private byte[] log(Pod pod, String container, boolean previous) throws IOException {
+        return host.call("read the log of pod " + name(pod), client -> {
+            var logs = client.pods().withName(name(pod)).inContainer(container);
+            return (previous ? logs.terminated() : logs).tailingLines(LOG_LINES).withReadyWaitTimeout(0).getLog();
+        }).getBytes(UTF_8);
+    }
+
+    private byte[] events() throws IOException {
+        Set<String> names = pods.stream().map(HelmRelease::name).collect(Collectors.toSet());
+        return host.call("list events", client -> client.v1().events().list().getItems()).stream()
+                .filter(event -> names.contains(event.getInvolvedObject().getName()))
+                .map(event -> String.join("\t", event.getMetadata().getCreationTimestamp(), event.getType(),
+                        event.getInvolvedObject().getName(), event.getReason(), event.getMessage()) + "\n")
+                .sorted().collect(Collectors.joining()).getBytes(UTF_8);
+    }
+
+    @Override
+    public boolean hasPersistentData() {
+        return pods.stream().filter(pod -> component(pod).equals(ServiceKind.STORE.key()))
+                .allMatch(pod -> pod.getSpec().getVolumes().stream()
+                        .anyMatch(volume -> volume.getName().equals("data") && volume.getEmptyDir() == null));
+    }
+
+    @Override
+    public void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException {
+        String name = pkiName();
+        progress.step("Replacing the keys", step -> {
+            CronJob renewal = host.call("read CronJob " + name,
+                    client -> client.batch().v1().cronjobs().withName(name).require());
+            new SecretFiles(host, name).update(keys.directory(), keys.keyFiles());
+            Job job = new JobBuilder().withNewMetadata().withGenerateName(name + "-").endMetadata()
+                    .withSpec(renewal.getSpec().getJobTemplate().getSpec()).build();
+            job.addOwnerReference(renewal);
+            return host.call("issue certificates with a Job of CronJob " + name,
+                    client -> client.resource(client.resource(job).create()).waitUntilCondition(
+                            current -> current != null && current.getStatus() != null
+                                    && current.getStatus().getCompletionTime() != null,
+                            limit.toSeconds(), TimeUnit.SECONDS));
+        });
+        progress.step("Restarting all services", step -> {
+            List<Instance> before = instances();
+            for (Instance instance : before) {
+                host.call("delete pod " + instance.name(), client -> client.pods().withName(instance.name()).delete());
+            }
+            Set<String> deleted = pods.stream().filter(pod -> kind(component(pod)).isPresent())
+                    .map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+            Polling.until("the pods of " + description() + " are not replaced", limit, () -> {
+                listPods();
+                return pods.stream().noneMatch(pod -> deleted.contains(pod.getMetadata().getUid()))
+                        && instances().size() >= before.size();
+            });
+            return "";
+        });
+    }
+
+    @Override
+    public void close() {
+        for (LocalPortForward forward : forwards.values()) {
+            try {
+                forward.close();
+            } catch (IOException e) {
+                // The process is about to exit, which closes the port too.
+            }
+        }
+        host.close();
+    }
+}

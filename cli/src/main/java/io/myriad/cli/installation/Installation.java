@@ -1,0 +1,79 @@
+package io.myriad.cli.installation;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.settings.ConfigFile;
+import io.myriad.cli.terminal.Progress;
+
+/** A cluster whose services run as local processes, in Compose or in pods. Failures are messages for the user. */
+public interface Installation extends AutoCloseable {
+    /**
+     * One instance of a service.
+     *
+     * @param flags its command line
+     */
+    record Instance(String name, ServiceKind kind, List<String> flags) {
+        /** Returns the last value of a flag, given its name without dashes. */
+        public Optional<String> flag(String flag) {
+            String prefix = "--" + flag + "=";
+            return flags.stream().filter(word -> word.startsWith(prefix)).map(word -> word.substring(prefix.length()))
+                    .filter(value -> !value.isEmpty()).reduce((earlier, later) -> later);
+        }
+    }
+
+    /** Returns its name for messages, such as {@code cluster 'myriad'}. */
+    String description();
+
+    /** Returns the instances that should be running. */
+    List<Instance> instances();
+
+    default List<Instance> instances(ServiceKind kind) {
+        return instances().stream().filter(instance -> instance.kind() == kind).toList();
+    }
+
+    /** Returns the address on this machine of a store member's client port. It may change when the member restarts. */
+    InetSocketAddress storeAddress(Instance member) throws IOException, InterruptedException;
+
+    /** Returns the certificates and keys. They are copied to the given directory unless they are on this machine. */
+    Pki pki(Path scratch) throws IOException, InterruptedException;
+
+    /** Returns the settings for a local clone, and copies the files that they name to the given directory. */
+    ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException;
+
+    /** Reads a file that one of an instance's flags names. */
+    byte[] readFile(Instance instance, String path) throws IOException, InterruptedException;
+
+    /** Returns the body of a successful response of an instance's Actuator. */
+    byte[] actuator(Instance instance, String endpoint, String mediaType) throws IOException, InterruptedException;
+
+    /** Returns the logs and the state of the processes or containers, by file name. */
+    Map<String, Source> diagnostics();
+
+    /** Announces that the store members are about to restart themselves. */
+    default void expectStoreRestarts() throws IOException {}
+
+    /** Whether the store's data outlives {@link #replaceKeys}. */
+    default boolean hasPersistentData() {
+        return true;
+    }
+
+    /** Replaces the CAs and the service account key, issues new certificates, and restarts all services. */
+    void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException;
+
+    @Override
+    default void close() {}
+
+    /** Content that is read on demand. */
+    interface Source {
+        byte[] read() throws IOException, InterruptedException;
+    }
+}

@@ -1,0 +1,148 @@
+package io.myriad.cli.installation;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.myriad.cli.api.Management;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.FlagFiles;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.Port;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.settings.ConfigFile;
+import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.Setting;
+import io.myriad.cli.terminal.Progress;
+
+/** A cluster of {@code create cluster}. */
+public final class LocalInstallation implements Installation {
+    /** Flags that a clone does not inherit: they name data that it must not share with the original, or has already. */
+    private static final Set<String> NOT_INHERITED = Set.of("audit-log-path", "value-store", "initial-snapshot",
+            "force-new-cluster");
+
+    private final Cluster cluster;
+    private final Restart restart;
+
+    /** Stops a cluster and starts it again. */
+    public interface Restart {
+        /** Makes a change while the cluster is stopped. */
+        void around(Change change, Duration limit) throws IOException, InterruptedException;
+    }
+
+    /** A change to a stopped cluster's files. */
+    public interface Change {
+        void apply() throws IOException;
+    }
+
+    public LocalInstallation(Cluster cluster, Restart restart) {
+        this.cluster = cluster;
+        this.restart = restart;
+    }
+
+    @Override
+    public String description() {
+        return "cluster '" + cluster.name() + "'";
+    }
+
+    @Override
+    public List<Instance> instances() {
+        return cluster.components()
+                .map(component -> new Instance(component.name(), component.kind(), cluster.flags(component))).toList();
+    }
+
+    @Override
+    public InetSocketAddress storeAddress(Instance member) throws IOException {
+        if (cluster.directory().supervisor().supervisor().isEmpty()) {
+            throw new UserError(description() + " is not running; start it with 'myriad start --name " + cluster.name()
+                    + "', or replace a damaged one with 'myriad create cluster --from-snapshot FILE'");
+        }
+        return new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS), port(member, Port.CLIENT));
+    }
+
+    private int port(Instance instance, Port port) {
+        return cluster.port(cluster.component(instance.name()).orElseThrow(), port);
+    }
+
+    @Override
+    public Pki pki(Path scratch) {
+        return cluster.directory().pki();
+    }
+
+    @Override
+    public ConfigFile exportSettings(ClusterDirectory target) throws IOException {
+        ClusterDirectory own = cluster.directory();
+        Map<Setting, String> settings = new EnumMap<>(Setting.class);
+        settings.put(Setting.NAME, cluster.name());
+        settings.putAll(cluster.size().values());
+        settings.put(Setting.TAINT, Boolean.toString(cluster.taint()));
+        if (Files.exists(own.behavior())) {
+            settings.put(Setting.BEHAVIOR, target.relative(Files.copy(own.behavior(), target.behavior())));
+        }
+        if (Files.exists(own.scheduling())) {
+            settings.put(Setting.SCHEDULING, target.relative(Files.copy(own.scheduling(), target.scheduling())));
+        }
+        ExtraFlags inherited = ExtraFlags.NONE;
+        for (String service : ExtraFlags.SERVICES) {
+            for (ExtraFlags.Flag flag : cluster.extraFlags().of(service)) {
+                if (!NOT_INHERITED.contains(flag.name())) {
+                    inherited = inherited.plus(service,
+                            flag.namesInput() ? flag.with(own.root().resolve(flag.value())) : flag);
+                }
+            }
+        }
+        return new ConfigFile(settings, FlagFiles.copy(inherited, target));
+    }
+
+    @Override
+    public byte[] readFile(Instance instance, String path) throws IOException {
+        return Files.readAllBytes(Path.of(path));
+    }
+
+    @Override
+    public byte[] actuator(Instance instance, String endpoint, String mediaType) throws IOException {
+        return new Management(port(instance, Port.MANAGEMENT)).read(endpoint, mediaType);
+    }
+
+    /** Names each file, since an audit log may be in the same directory. */
+    @Override
+    public Map<String, Source> diagnostics() {
+        ClusterDirectory directory = cluster.directory();
+        List<Path> files = new ArrayList<>(
+                List.of(directory.state(), directory.log("supervisor"), directory.logs().resolve("deaths.tsv")));
+        for (Cluster.ProcessSpec process : cluster.processes()) {
+            Path log = directory.log(process.name());
+            files.addAll(List.of(log, log.resolveSibling(log.getFileName() + ".1")));
+        }
+        Map<String, Source> sources = new TreeMap<>();
+        files.stream().filter(Files::exists)
+                .forEach(file -> sources.put(directory.relative(file), () -> Files.readAllBytes(file)));
+        return sources;
+    }
+
+    /** The all-in-one process restarts the store without exiting. */
+    @Override
+    public void expectStoreRestarts() throws IOException {
+        if (!cluster.size().inOneProcess()) {
+            for (Instance member : instances(ServiceKind.STORE)) {
+                cluster.directory().supervisor().expectExit(member.name(), "restore requested");
+            }
+        }
+    }
+
+    @Override
+    public void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException {
+        restart.around(() -> keys.copyKeysTo(cluster.directory().pki()), limit);
+    }
+}

@@ -1,0 +1,103 @@
+package io.myriad.cli.snapshot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.ScratchDirectory;
+import io.myriad.cli.cluster.ZipArchive;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.installation.Installation;
+import io.myriad.cli.terminal.Progress;
+import io.myriad.files.FileErrors;
+import io.myriad.store.api.RangeResponse;
+
+/**
+ * Saves a snapshot of a running installation.
+ *
+ * @param version the version of this command
+ */
+public record Backup(Installation installation, Progress progress, String version, InstantSource clock) {
+
+    /** A connected member, and the keys that it had then. */
+    private record Source(StoreClient member, RangeResponse count) {}
+
+    /** Writes the file, which includes every write that was acknowledged before this call. */
+    public SnapshotManifest save(Path file) throws IOException, InterruptedException {
+        List<Installation.Instance> members = StoreClient.members(installation);
+        try (ZipArchive archive = ZipArchive.create(file); ScratchDirectory scratch = ScratchDirectory.create()) {
+            Pki pki = installation.pki(scratch.directory("pki"));
+            Source source = choose(members, pki);
+            try (StoreClient member = source.member()) {
+                SnapshotManifest manifest = new SnapshotManifest(version,
+                        clock.instant().truncatedTo(ChronoUnit.SECONDS), installation.description(),
+                        source.count().getHeader().getRevision(), source.count().getCount());
+                archive.add(SnapshotFile.MANIFEST, manifest.toJson());
+                addKeysAndSettings(archive, pki, new ClusterDirectory(scratch.directory("cluster")));
+                progress.step("Saving " + manifest.keys() + " keys of " + installation.description(), step -> {
+                    addData(archive, member, step);
+                    archive.finish();
+                    return "";
+                });
+                return manifest;
+            }
+        }
+    }
+
+    /** Prefers a member that has a quorum, but the data of a cluster that has lost it is worth saving too. */
+    private Source choose(List<Installation.Instance> members, Pki pki) throws InterruptedException {
+        String failure = "";
+        for (boolean linearizable : new boolean[]{true, false}) {
+            for (Installation.Instance instance : members) {
+                StoreClient member = null;
+                try {
+                    member = StoreClient.connect(installation, instance, pki);
+                    Source source = new Source(member, member.count(linearizable));
+                    if (!linearizable) {
+                        progress.line("The store has no quorum, so the snapshot may lack the latest writes.");
+                    }
+                    return source;
+                } catch (IOException e) {
+                    failure = instance.name() + ": " + FileErrors.describe(e);
+                    if (member != null) {
+                        member.close();
+                    }
+                }
+            }
+        }
+        throw new UserError("no store member of " + installation.description() + " can be reached (" + failure
+                + "); start one, and repeat the command");
+    }
+
+    private void addKeysAndSettings(ZipArchive archive, Pki pki, ClusterDirectory files)
+            throws IOException, InterruptedException {
+        pki.copyKeysTo(files.pki());
+        Files.writeString(files.state(), installation.exportSettings(files).text());
+        try (Stream<Path> all = Files.walk(files.root())) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                archive.add(files.relative(file), Files.readAllBytes(file));
+            }
+        }
+    }
+
+    private static void addData(ZipArchive archive, StoreClient member, Progress.Step step) {
+        archive.begin(SnapshotFile.DATA);
+        AtomicLong received = new AtomicLong();
+        try {
+            member.download((part, remainingBytes) -> {
+                archive.append(part);
+                step.bytes(received.addAndGet(part.length), received.get() + remainingBytes);
+            });
+        } catch (IOException e) {
+            throw new UserError(member.name() + " cannot send a snapshot (" + e.getMessage()
+                    + "); correct that, and repeat the command", e);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.myriad.cli.snapshot;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.AbstractStub;
+
+import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.SingleKeyManager;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.installation.Installation;
+import io.myriad.store.api.KVGrpc;
+import io.myriad.store.api.MaintenanceGrpc;
+import io.myriad.store.api.RangeRequest;
+import io.myriad.store.api.RangeResponse;
+import io.myriad.store.api.SnapshotRequest;
+import io.myriad.store.api.SnapshotResponse;
+import io.myriad.store.api.StatusRequest;
+import io.myriad.store.api.StatusResponse;
+import io.myriad.store.api.restore.PrepareRequest;
+import io.myriad.store.api.restore.RestoreGrpc;
+import io.myriad.store.api.restore.RestoreRequest;
+import io.myriad.store.api.restore.UploadRequest;
+
+/** A connection to one store member, as the API server's user. Failures are reported as {@link IOException}. */
+final class StoreClient implements AutoCloseable {
+    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(20);
+    /** The limit for calls whose duration depends on the size of the data. */
+    private static final Duration TRANSFER_LIMIT = Duration.ofHours(1);
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+
+    private final String name;
+    private final ManagedChannel channel;
+
+    /** Receives the parts of an etcd snapshot in order. */
+    interface Download {
+        void accept(byte[] part, long remainingBytes);
+    }
+
+    private StoreClient(String name, ManagedChannel channel) {
+        this.name = name;
+        this.channel = channel;
+    }
+
+    /**
+     * Returns the members of an installation's store.
+     *
+     * @throws UserError if it has none
+     */
+    static List<Installation.Instance> members(Installation installation) {
+        List<Installation.Instance> members = installation.instances(ServiceKind.STORE);
+        if (members.isEmpty()) {
+            throw new UserError(installation.description() + " has no store of its own; use etcd's tools for an"
+                    + " external etcd");
+        }
+        return members;
+    }
+
+    static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
+            throws IOException, InterruptedException {
+        InetSocketAddress address = installation.storeAddress(member);
+        return new StoreClient(member.name(), Grpc.newChannelBuilderForAddress(address.getAddress().getHostAddress(),
+                address.getPort(), TlsChannelCredentials.newBuilder()
+                        .keyManager(SingleKeyManager.of(CredentialChain.read(pki.certificate(Pki.Identity.STORE_CLIENT),
+                                pki.key(Pki.Identity.STORE_CLIENT))))
+                        .trustManager(pki.certificate(Pki.Authority.STORE).toFile()).build())
+                .proxyDetector(target -> null).build());
+    }
+
+    String name() {
+        return name;
+    }
+
+    StatusResponse status() throws IOException {
+        return call(() -> within(REQUEST_LIMIT, MaintenanceGrpc.newBlockingStub(channel))
+                .status(StatusRequest.getDefaultInstance()));
+    }
+
+    /**
+     * Counts the keys.
+     *
+     * @param linearizable whether the member must first apply all acknowledged writes, which needs a quorum
+     */
+    RangeResponse count(boolean linearizable) throws IOException {
+        return call(() -> within(REQUEST_LIMIT, KVGrpc.newBlockingStub(channel)).range(RangeRequest.newBuilder()
+                .setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true).setSerializable(!linearizable).build()));
+    }
+
+    void download(Download download) throws IOException {
+        call(() -> {
+            Iterator<SnapshotResponse> parts = within(TRANSFER_LIMIT, MaintenanceGrpc.newBlockingStub(channel))
+                    .snapshot(SnapshotRequest.getDefaultInstance());
+            parts.forEachRemaining(part -> download.accept(part.getBlob().toByteArray(), part.getRemainingBytes()));
+            return parts;
+        });
+    }
+
+    void upload(long clusterId, long size, long offset, byte[] chunk) throws IOException {
+        call(() -> restore(REQUEST_LIMIT).upload(UploadRequest.newBuilder().setClusterId(clusterId).setSize(size)
+                .setOffset(offset).setBlob(ByteString.copyFrom(chunk)).build()));
+    }
+
+    void prepare(long clusterId, long revision, int members) throws IOException {
+        call(() -> restore(TRANSFER_LIMIT).prepare(
+                PrepareRequest.newBuilder().setClusterId(clusterId).setRevision(revision).setMembers(members).build()));
+    }
+
+    void commit(long clusterId) throws IOException {
+        call(() -> restore(REQUEST_LIMIT).commit(RestoreRequest.newBuilder().setClusterId(clusterId).build()));
+    }
+
+    void abort(long clusterId) throws IOException {
+        call(() -> restore(REQUEST_LIMIT).abort(RestoreRequest.newBuilder().setClusterId(clusterId).build()));
+    }
+
+    private RestoreGrpc.RestoreBlockingStub restore(Duration limit) {
+        return within(limit, RestoreGrpc.newBlockingStub(channel));
+    }
+
+    private static <S extends AbstractStub<S>> S within(Duration limit, S stub) {
+        return stub.withDeadlineAfter(limit);
+    }
+
+    private <T> T call(Supplier<T> request) throws IOException {
+        try {
+            return request.get();
+        } catch (StatusRuntimeException e) {
+            Status status = e.getStatus();
+            throw new IOException(switch (status.getCode()) {
+                case UNIMPLEMENTED -> "its version cannot restore snapshots";
+                case DEADLINE_EXCEEDED -> "it does not respond";
+                case RESOURCE_EXHAUSTED -> String.valueOf(status.getDescription()).contains("space")
+                        ? "its disk is too full for a copy of the data"
+                        : String.valueOf(status.getDescription());
+                default -> status.getCause() != null && status.getCause().getMessage() != null
+                        ? status.getCause().getMessage()
+                        : String.valueOf(status.getDescription());
+            }, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

@@ -1,0 +1,5 @@
+/** Saves and restores snapshots: archives of a store's data with the keys and settings of its cluster. */
+@NullMarked
+package io.myriad.cli.snapshot;
+
+import org.jspecify.annotations.NullMarked;
