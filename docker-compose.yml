@@ -1,30 +1,46 @@
-# A highly available control plane with ten simulated nodes, Prometheus and Grafana, in containers:
+# A highly available control plane with ten simulated nodes, Prometheus and Grafana:
 #
-#   ./mvnw -DskipTests package && docker compose up --build --detach --wait
-#   docker compose run --rm --no-deps --entrypoint sed certificates s/apiserver-1:6443/localhost:6443/ /pki/admin.conf > myriad.kubeconfig
+#   docker compose up
 #   kubectl --kubeconfig myriad.kubeconfig get nodes
 #
-# This takes Docker Compose 2 (`docker compose`); docker-compose 1.29, as Debian 12 has it, refuses the file. docs/compose.md tells where to get it, and how to do without a registry.
-#
-# BASE_IMAGE replaces the Java 25 image that all images are built on, PROMETHEUS_IMAGE and GRAFANA_IMAGE those that are pulled; NODES is the number of nodes.
-# APISERVER_PORT, APISERVER_2_PORT, PROMETHEUS_PORT and GRAFANA_PORT are the ports on this machine, where 6443, 6444, 9090 or 3000 are taken.
-# LISTEN is the address of this machine where the API servers are published instead of 127.0.0.1, for real nodes that join with kubeadm: docs/compose.md.
-# Grafana is at http://localhost:3000, Prometheus at http://localhost:9090. `docker compose down --volumes` removes everything.
+# The first run builds the images. docs/compose.md describes the variables, and `docker compose down --volumes` removes everything.
+# This file needs Docker Compose 2 or later; docker-compose 1.29 rejects it.
 name: myriad
 
 x-build: &build
   context: .
+  dockerfile: docker/Dockerfile
+  network: ${BUILD_NETWORK:-default}
+  secrets: [maven-settings]
   args:
+    BUILD_IMAGE: ${BUILD_IMAGE:-eclipse-temurin:25-jdk}
     BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
+    MVNW_REPOURL: ${MVNW_REPOURL:-}
+    MYRIAD_COMMIT: ${MYRIAD_COMMIT:-}
 
-x-service: &service
-  restart: unless-stopped
-  # The file system of a service is not written to; what it keeps is in volumes.
+x-container: &container
+  # Images that are missing are built, by the first service of each kind. Their names are nobody's at Docker Hub.
+  pull_policy: never
+  # A container writes only to its volumes.
   read_only: true
   # Netty unpacks its libraries there, which Docker would not let run.
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+
+x-cli: &cli
+  <<: *container
+  image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.3.0}
+  network_mode: none
+
+# Prometheus reaches the management ports on the containers' network, with TLS and a client certificate.
+x-environment: &environment
+  SPRING_PROFILES_INCLUDE: management-tls
+
+x-service: &service
+  <<: *container
+  restart: unless-stopped
+  environment: *environment
 
 x-health: &health
   # Each costs a process in the container.
@@ -38,11 +54,7 @@ x-health: &health
 x-store: &store
   <<: *service
   mem_limit: 1g
-  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.1.0-SNAPSHOT}
-  build:
-    <<: *build
-    dockerfile: docker/store.Dockerfile
-    tags: ["${IMAGE_REGISTRY:-myriad}/store:latest"]
+  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.3.0}
   command:
     - --data-dir=/var/lib/myriad
     - --listen-client-urls=https://0.0.0.0:2379
@@ -62,6 +74,8 @@ x-store: &store
     - --listen-metrics-urls=https://0.0.0.0:2381
     - --metrics-trusted-ca-file=/pki/ca.crt
     - --management-port=8081
+  # For `myriad snapshot` and etcdctl, at a free port of this machine. It requires a client certificate.
+  ports: ["127.0.0.1::2379"]
   depends_on:
     certificates: {condition: service_completed_successfully}
   healthcheck:
@@ -72,11 +86,7 @@ x-store: &store
 x-apiserver: &apiserver
   <<: *service
   mem_limit: 2g
-  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.1.0-SNAPSHOT}
-  build:
-    <<: *build
-    dockerfile: docker/apiserver.Dockerfile
-    tags: ["${IMAGE_REGISTRY:-myriad}/apiserver:latest"]
+  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.3.0}
   command:
     - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
     - --etcd-cafile=/pki/etcd/ca.crt
@@ -132,11 +142,7 @@ x-client: &client
 x-controller: &controller
   <<: *client
   volumes: ["keys-controller:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.1.0-SNAPSHOT}
-  build:
-    <<: *build
-    dockerfile: docker/controller.Dockerfile
-    tags: ["${IMAGE_REGISTRY:-myriad}/controller:latest"]
+  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.3.0}
   command:
     - --kubeconfig=/pki/controller-manager.conf
     - --servers=https://apiserver-1:6443,https://apiserver-2:6443
@@ -165,11 +171,7 @@ x-controller: &controller
 x-scheduler: &scheduler
   <<: *client
   volumes: ["keys-scheduler:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.1.0-SNAPSHOT}
-  build:
-    <<: *build
-    dockerfile: docker/scheduler.Dockerfile
-    tags: ["${IMAGE_REGISTRY:-myriad}/scheduler:latest"]
+  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.3.0}
   command:
     - --kubeconfig=/pki/scheduler.conf
     - --servers=https://apiserver-2:6443,https://apiserver-1:6443
@@ -189,10 +191,10 @@ x-scheduler: &scheduler
 services:
   # Makes the certificates and kubeconfig files, once: what is there already stays. Each service gets a volume with those that it needs.
   certificates:
-    image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.1.0-SNAPSHOT}
+    <<: *cli
     build:
       <<: *build
-      dockerfile: docker/cli.Dockerfile
+      target: cli
       tags: ["${IMAGE_REGISTRY:-myriad}/cli:latest"]
     entrypoint: [compose-certificates]
     command:
@@ -217,10 +219,29 @@ services:
       - keys-hollow-nodes:/keys/hollow-nodes
       - keys-prometheus:/keys/prometheus
       - keys-grafana:/keys/grafana
+      # Gives the new volume to the user that Prometheus runs as.
+      - prometheus:/prometheus
+
+  # Writes myriad.kubeconfig into this directory. It runs as root to give the file to the directory's owner.
+  kubeconfig:
+    <<: *cli
+    user: "0:0"
+    cap_add: [CHOWN, DAC_OVERRIDE]
+    # Lets it write to the checkout under SELinux, without relabelling that.
+    security_opt: ["no-new-privileges:true", "label:disable"]
+    entrypoint: [compose-kubeconfig, "${LISTEN:-127.0.0.1}:${APISERVER_PORT:-6443}", /checkout/myriad.kubeconfig]
+    depends_on:
+      certificates: {condition: service_completed_successfully}
+    volumes: ["pki:/pki:ro", ".:/checkout"]
 
   store-1:
     <<: *store
+    build:
+      <<: *build
+      target: store
+      tags: ["${IMAGE_REGISTRY:-myriad}/store:latest"]
     environment:
+      <<: *environment
       ETCD_NAME: store-1
       ETCD_ADVERTISE_CLIENT_URLS: https://store-1:2379
       ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-1:2380
@@ -229,6 +250,7 @@ services:
   store-2:
     <<: *store
     environment:
+      <<: *environment
       ETCD_NAME: store-2
       ETCD_ADVERTISE_CLIENT_URLS: https://store-2:2379
       ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-2:2380
@@ -237,6 +259,7 @@ services:
   store-3:
     <<: *store
     environment:
+      <<: *environment
       ETCD_NAME: store-3
       ETCD_ADVERTISE_CLIENT_URLS: https://store-3:2379
       ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-3:2380
@@ -244,24 +267,48 @@ services:
 
   apiserver-1:
     <<: *apiserver
+    build:
+      <<: *build
+      target: apiserver
+      tags: ["${IMAGE_REGISTRY:-myriad}/apiserver:latest"]
     ports: ["${LISTEN:-127.0.0.1}:${APISERVER_PORT:-6443}:6443"]
 
   apiserver-2:
     <<: *apiserver
     ports: ["${LISTEN:-127.0.0.1}:${APISERVER_2_PORT:-6444}:6443"]
 
-  controller-1: *controller
-  controller-2: *controller
-  scheduler-1: *scheduler
-  scheduler-2: *scheduler
+  # A replica's host name is its identity in the Lease.
+  controller-1:
+    <<: *controller
+    build:
+      <<: *build
+      target: controller
+      tags: ["${IMAGE_REGISTRY:-myriad}/controller:latest"]
+    hostname: controller-1
+
+  controller-2:
+    <<: *controller
+    hostname: controller-2
+
+  scheduler-1:
+    <<: *scheduler
+    build:
+      <<: *build
+      target: scheduler
+      tags: ["${IMAGE_REGISTRY:-myriad}/scheduler:latest"]
+    hostname: scheduler-1
+
+  scheduler-2:
+    <<: *scheduler
+    hostname: scheduler-2
 
   hollow-nodes:
     <<: *client
     volumes: ["keys-hollow-nodes:/pki:ro"]
-    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.1.0-SNAPSHOT}
+    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.3.0}
     build:
       <<: *build
-      dockerfile: docker/hollow-nodes.Dockerfile
+      target: hollow-nodes
       tags: ["${IMAGE_REGISTRY:-myriad}/hollow-nodes:latest"]
     command:
       - --kubeconfig=/pki/hollow-nodes.conf
@@ -281,32 +328,52 @@ services:
 
   prometheus:
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
+    restart: unless-stopped
     user: "10001:10001"
-    command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=2d]
+    command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=31d, --storage.tsdb.retention.size=5GB]
     depends_on:
       certificates: {condition: service_completed_successfully}
     volumes:
       - ./observability/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ./observability/rules.yml:/etc/prometheus/rules.yml:ro
       - keys-prometheus:/pki:ro
-    tmpfs: ["/prometheus:uid=10001,gid=10001"]
+      - {type: volume, source: prometheus, target: /prometheus, volume: {nocopy: true}}
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.1}
+    restart: unless-stopped
     environment:
       # Made at the first start.
       GF_SECURITY_ADMIN_PASSWORD__FILE: /keys/grafana-password
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/overview.json
       GF_USERS_DEFAULT_THEME: system
     depends_on:
       certificates: {condition: service_completed_successfully}
     volumes:
       - keys-grafana:/keys:ro
-      - ./observability/grafana:/etc/grafana/provisioning:ro
+      - ./observability/grafana/dashboards:/etc/grafana/provisioning/dashboards:ro
+      - ./observability/grafana/datasources:/etc/grafana/provisioning/datasources:ro
       - ./observability/dashboards:/var/lib/grafana/dashboards:ro
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
+
+  # Prints how to use the cluster.
+  ready:
+    <<: *cli
+    entrypoint: [compose-ready, "${GRAFANA_PORT:-3000}", "${PROMETHEUS_PORT:-9090}"]
+    depends_on:
+      kubeconfig: {condition: service_completed_successfully}
+      controller-1: {condition: service_healthy}
+      controller-2: {condition: service_healthy}
+      scheduler-1: {condition: service_healthy}
+      scheduler-2: {condition: service_healthy}
+      hollow-nodes: {condition: service_healthy}
+
+secrets:
+  maven-settings:
+    file: ${MAVEN_SETTINGS:-docker/maven-settings.xml}
 
 volumes:
   # All keys, the authorities' too: no service has it.
@@ -318,6 +385,7 @@ volumes:
   keys-hollow-nodes:
   keys-prometheus:
   keys-grafana:
+  prometheus:
   store-1:
   store-2:
   store-3:
