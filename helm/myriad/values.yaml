@@ -4,12 +4,15 @@ nameOverride: ""
 fullnameOverride: ""
 
 image:
-  # Images are REGISTRY/store, REGISTRY/apiserver, ... as docker/*.Dockerfile makes them.
+  # Images are REGISTRY/store, REGISTRY/apiserver and so on. The default is no registry: these images are never pulled, and
+  # `docker/images` loads them into the nodes. With the defaults, the chart uses the images that this command recorded last.
   registry: myriad
-  # Defaults to the chart's appVersion, which is the version of the images that this repository builds.
+  # Defaults to the recorded tag, or else to the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
+  # Whether to check that a node has the images that are never pulled. This needs the permission to list nodes.
+  verify: true
 
 # How much the services ask for: small, medium or large, see sizes.yaml. `resources` of a service wins, entry by entry.
 size: small
@@ -19,14 +22,30 @@ store:
   replicas: 3
   persistence:
     enabled: true
+    # It can be raised if the storage class allows expansion.
     size: 10Gi
     # Empty: the cluster's default.
     storageClass: ""
+  # An existing etcd, which is used instead of the store.
+  external:
+    # Such as [https://etcd.example.com:2379].
+    endpoints: []
+    # For https: a Secret with ca.crt, tls.crt and tls.key.
+    secretName: ""
+  # The other services have the following values too.
   resources: {}
   javaOptions: ""
   extraFlags: []
   nodeSelector: {}
   tolerations: []
+  # Replaces the default, which prefers to spread the replicas over nodes.
+  affinity: {}
+  # File names and contents. They are kept in a Secret and mounted at /etc/myriad, where extraFlags can name them.
+  files: {}
+  # As in a pod's env, volumes and volumeMounts.
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 apiserver:
   replicas: 2
@@ -35,15 +54,21 @@ apiserver:
     port: 443
     # For the types NodePort and LoadBalancer; 0: the cluster chooses one.
     nodePort: 0
+    annotations: {}
   # More names or addresses under which clients reach it, for its certificate.
   hosts: []
-  # Address and port at which nodes outside of the cluster reach it, such as 192.0.2.10:30443, for real nodes that join with kubeadm.
+  # IPv4 address or DNS name, and port, at which real nodes reach it, such as 192.0.2.10:30443 or api.example.com:443.
   endpoint: ""
   resources: {}
   javaOptions: ""
   extraFlags: []
   nodeSelector: {}
   tolerations: []
+  affinity: {}
+  files: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 controller:
   replicas: 2
@@ -52,6 +77,11 @@ controller:
   extraFlags: []
   nodeSelector: {}
   tolerations: []
+  affinity: {}
+  files: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 scheduler:
   replicas: 2
@@ -60,6 +90,11 @@ scheduler:
   extraFlags: []
   nodeSelector: {}
   tolerations: []
+  affinity: {}
+  files: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 hollowNodes:
   # How many simulated nodes; 0: none, for a control plane with real ones.
@@ -69,9 +104,23 @@ hollowNodes:
   extraFlags: []
   nodeSelector: {}
   tolerations: []
+  affinity: {}
+  files: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # The network of the services of the control plane that is installed, not of the cluster that it runs in.
 serviceClusterIPRange: 10.96.0.0/16
+
+pki:
+  # The keys outlive the release, as the stores' data does: in a claim of the stores' storage class, so that `helm uninstall`
+  # leaves only claims. Without this claim, or without the stores' claims, it leaves the Secret with the keys instead.
+  persistence:
+    enabled: true
+    size: 1Gi
+  # When to renew the certificates that expire within 90 days.
+  renewalSchedule: "17 3 * * 0"
 
 podDisruptionBudget:
   enabled: true
@@ -86,6 +135,12 @@ networkPolicy:
   # Who else may reach the stores, for example to save snapshots: a list of peers as in a NetworkPolicy's `from`. A client certificate is needed as well.
   storeClients: []
 
+monitoring:
+  # prefixed: the jobs are myriad-apiserver and so on, which leaves the rules and dashboards of kube-prometheus-stack unaffected.
+  # plain: they are apiserver, store, controller, scheduler and hollow-nodes, as in chart 0.2.
+  # auto: prefixed for a new release; an upgraded one keeps its names.
+  jobNames: auto
+
 # For the Prometheus Operator, whose definitions must be there. `labels` are those that your Prometheus selects by.
 serviceMonitors:
   enabled: false
@@ -95,7 +150,7 @@ prometheusRules:
   labels: {}
 
 dashboards:
-  # ConfigMaps with the label that Grafana's sidecar looks for.
+  # A ConfigMap for each dashboard, with the label that Grafana's sidecar looks for.
   enabled: false
 
 podAnnotations: {}

@@ -1,3 +1,5 @@
+{{/* Values that `helm upgrade --reuse-values` keeps may be older than the chart, so templates must tolerate missing ones. */}}
+
 {{- define "myriad.fullname" -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride | trunc 40 | trimSuffix "-" -}}
@@ -27,10 +29,14 @@ app.kubernetes.io/managed-by: {{ $root.Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" $root.Chart.Name $root.Chart.Version }}
 {{- end -}}
 
-{{/* (list . "store") */}}
-{{- define "myriad.image" -}}
+{{/* An object of the release that is being upgraded, as JSON; empty during an installation: (list . "v1" "Secret" "name"). */}}
+{{- define "myriad.installed" -}}
 {{- $root := index . 0 -}}
-{{- printf "%s/%s:%s" $root.Values.image.registry (index . 1) (default $root.Chart.AppVersion $root.Values.image.tag) -}}
+{{- if $root.Release.IsUpgrade -}}
+{{- lookup (index . 1) (index . 2) $root.Release.Namespace (index . 3) | toJson -}}
+{{- else -}}
+{}
+{{- end -}}
 {{- end -}}
 
 {{- define "myriad.apiserverUrl" -}}
@@ -42,6 +48,11 @@ helm.sh/chart: {{ printf "%s-%s" $root.Chart.Name $root.Chart.Version }}
 {{- $root := index . 0 -}}
 {{- $name := include "myriad.fullname" $root -}}
 {{- printf "%s-store-%d.%s-store.%s.svc" $name (index . 1) $name $root.Release.Namespace -}}
+{{- end -}}
+
+{{/* The endpoints of an existing etcd; empty if the release has a store. */}}
+{{- define "myriad.externalStore" -}}
+{{- join "," (default list (.Values.store.external).endpoints) -}}
 {{- end -}}
 
 {{- define "myriad.storeUrls" -}}
@@ -84,6 +95,9 @@ tolerations: {{- toYaml . | nindent 2 }}
 {{- end }}
 securityContext: {{- include "myriad.podSecurity" . | nindent 2 }}
 affinity:
+  {{- with $values.affinity }}
+  {{- toYaml . | nindent 2 }}
+  {{- else }}
   podAntiAffinity:
     preferredDuringSchedulingIgnoredDuringExecution:
       - weight: 100
@@ -91,6 +105,7 @@ affinity:
           topologyKey: kubernetes.io/hostname
           labelSelector:
             matchLabels: {{- include "myriad.selector" (list $root (index . 1)) | nindent 14 }}
+  {{- end }}
 {{- end -}}
 
 {{- define "myriad.podSecurity" -}}
@@ -135,8 +150,7 @@ capabilities: {drop: [ALL]}
 {{- $values := index . 2 -}}
 {{- $port := index . 3 -}}
 name: {{ index . 1 }}
-image: {{ include "myriad.image" (list $root (index . 1)) }}
-imagePullPolicy: {{ $root.Values.image.pullPolicy }}
+{{ include "myriad.image" (list $root (index . 1)) }}
 securityContext: {{- include "myriad.containerSecurity" . | nindent 2 }}
 startupProbe:
   {{- include "myriad.probe" (list $root (index . 1) $port "readiness") | nindent 2 }}
@@ -187,12 +201,20 @@ httpGet: {path: {{ $path }}, port: {{ index . 2 }}, scheme: HTTPS}
 {{- end }}
 {{- end -}}
 
-{{- define "myriad.javaOptions" -}}
+{{/* The variables that all services have: .Values.store. */}}
+{{- define "myriad.env" -}}
 - name: JAVA_OPTS
-  value: {{ . | quote }}
+  value: {{ .javaOptions | quote }}
+- name: SPRING_PROFILES_INCLUDE
+  value: management-tls
+- name: MYRIAD_MANAGEMENT_ADDRESS
+  valueFrom: {fieldRef: {fieldPath: status.podIP}}
+{{- with .extraEnv }}
+{{ toYaml . }}
+{{- end }}
 {{- end -}}
 
-{{/* The files of the Secret that a service needs, and no others: (list . (list "ca.crt" ...)). In the Secret '/' is written '_'. */}}
+{{/* These files of the Secret with the keys, and no others: (list . (list "ca.crt" ...)). In the Secret, '/' is written '_'. */}}
 {{- define "myriad.pkiVolume" -}}
 - name: pki
   secret:
@@ -207,9 +229,47 @@ httpGet: {path: {{ $path }}, port: {{ index . 2 }}, scheme: HTTPS}
   emptyDir: {medium: Memory, sizeLimit: 64Mi}
 {{- end -}}
 
-{{- define "myriad.pkiMounts" -}}
+{{/* The volumes of a service: (list . "store" .Values.store (list "its keys, besides those of the management port")). */}}
+{{- define "myriad.volumes" -}}
+{{- $root := index . 0 -}}
+{{- $values := index . 2 -}}
+{{ include "myriad.pkiVolume" (list $root (concat (list "ca.crt" "component.crt" "component.key") (index . 3))) }}
+{{- if $values.files }}
+- name: files
+  secret: {secretName: {{ include "myriad.fullname" $root }}-{{ index . 1 }}-files, defaultMode: 0440}
+{{- end }}
+{{- with $values.extraVolumes }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* Their mounts: .Values.store. */}}
+{{- define "myriad.mounts" -}}
 - {name: pki, mountPath: /pki, readOnly: true}
 - {name: tmp, mountPath: /tmp}
+{{- if .files }}
+- {name: files, mountPath: /etc/myriad, readOnly: true}
+{{- end }}
+{{- with .extraVolumeMounts }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* The services that the release has, as YAML: the key of each one's values, and its ports. */}}
+{{- define "myriad.services" -}}
+{{- if not (include "myriad.externalStore" .) }}
+store: {values: store, management: 8081}
+{{- end }}
+apiserver: {values: apiserver, secure: 6443, management: 8082}
+{{- if gt (int .Values.controller.replicas) 0 }}
+controller: {values: controller, secure: 10257, management: 8083}
+{{- end }}
+{{- if gt (int .Values.scheduler.replicas) 0 }}
+scheduler: {values: scheduler, secure: 10259, management: 8084}
+{{- end }}
+{{- if gt (int .Values.hollowNodes.nodes) 0 }}
+hollow-nodes: {values: hollowNodes, secure: 10250, management: 8085}
+{{- end }}
 {{- end -}}
 
 {{/* (list . "store" replicas) */}}
@@ -229,14 +289,47 @@ spec:
 {{- end }}
 {{- end -}}
 
+{{/* (list . "store" .Values.store). Most files are read only at startup, so a checksum replaces the pods when they change. */}}
 {{- define "myriad.podMetadata" -}}
 {{- $root := index . 0 -}}
+{{- $annotations := deepCopy (default dict $root.Values.podAnnotations) -}}
+{{- with (index . 2).files }}{{ $_ := set $annotations "checksum/files" (toJson . | sha256sum) }}{{ end -}}
 labels:
   {{- include "myriad.labels" . | nindent 2 }}
   {{- with $root.Values.podLabels }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
-{{- with $root.Values.podAnnotations }}
+{{- with $annotations }}
 annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- end -}}
+
+{{/* What the pods that run the myriad command have in common. They run where the API servers do. */}}
+{{- define "myriad.toolSettings" -}}
+securityContext: {{- include "myriad.podSecurity" . | nindent 2 }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ . }}
+{{- end }}
+{{- with .Values.apiserver.nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.apiserver.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with (.Values.apiserver.affinity).nodeAffinity }}
+affinity:
+  nodeAffinity: {{- toYaml . | nindent 4 }}
+{{- end }}
+{{- end -}}
+
+{{- define "myriad.toolContainer" -}}
+{{ include "myriad.image" (list . "cli") }}
+securityContext: {{- include "myriad.containerSecurity" . | nindent 2 }}
+resources:
+  # It runs for seconds, and has to fit on a node that is full.
+  requests: {cpu: "0", memory: "0"}
+  limits: {memory: 384Mi}
 {{- end -}}

@@ -1,9 +1,14 @@
 {{- $name := include "myriad.fullname" . -}}
+{{- $etcd := include "myriad.externalStore" . -}}
+{{- $etcdSecret := and $etcd .Values.store.external.secretName -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-apiserver
   labels: {{- include "myriad.labels" (list . "apiserver") | nindent 4 }}
+  {{- with .Values.apiserver.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   type: {{ .Values.apiserver.service.type }}
   ports:
@@ -15,6 +20,9 @@ kind: Deployment
 metadata:
   name: {{ $name }}-apiserver
   labels: {{- include "myriad.labels" (list . "apiserver") | nindent 4 }}
+  annotations:
+    # Read by the next upgrade.
+    myriad.io/job-names: {{ include "myriad.jobNames" . }}
 spec:
   replicas: {{ .Values.apiserver.replicas }}
   strategy:
@@ -22,21 +30,30 @@ spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list . "apiserver") | nindent 6 }}
   template:
-    metadata: {{- include "myriad.podMetadata" (list . "apiserver") | nindent 6 }}
+    metadata: {{- include "myriad.podMetadata" (list . "apiserver" .Values.apiserver) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "apiserver" .Values.apiserver) | nindent 6 }}
       terminationGracePeriodSeconds: 60
       containers:
         - {{- include "myriad.container" (list . "apiserver" .Values.apiserver "https") | nindent 10 }}
           args:
+            {{- if $etcd }}
+            - --etcd-servers={{ $etcd }}
+            {{- if $etcdSecret }}
+            - --etcd-cafile=/etcd/ca.crt
+            - --etcd-certfile=/etcd/tls.crt
+            - --etcd-keyfile=/etcd/tls.key
+            {{- end }}
+            {{- else }}
             - --etcd-servers={{ include "myriad.storeUrls" . }}
             - --etcd-cafile=/pki/etcd/ca.crt
             - --etcd-certfile=/pki/apiserver-etcd-client.crt
             - --etcd-keyfile=/pki/apiserver-etcd-client.key
+            {{- end }}
             - --bind-address=0.0.0.0
             - --secure-port=6443
             {{- with .Values.apiserver.endpoint }}
-            - --advertise-address={{ regexFind "^[^:]+" . }}
+            - --advertise-{{ regexMatch "^[0-9.]+:" . | ternary "address" "host" }}={{ regexFind "^[^:]+" . }}
             - --advertise-port={{ regexFind "[^:]+$" . }}
             {{- end }}
             - --tls-cert-file=/pki/apiserver.crt
@@ -69,11 +86,19 @@ spec:
             - {{ . | quote }}
             {{- end }}
           env:
-            {{- include "myriad.javaOptions" .Values.apiserver.javaOptions | nindent 12 }}
+            {{- include "myriad.env" .Values.apiserver | nindent 12 }}
           ports:
             - {name: https, containerPort: 6443}
+            - {name: management, containerPort: 8082}
           volumeMounts:
-            {{- include "myriad.pkiMounts" . | nindent 12 }}
+            {{- include "myriad.mounts" .Values.apiserver | nindent 12 }}
+            {{- if $etcdSecret }}
+            - {name: etcd, mountPath: /etcd, readOnly: true}
+            {{- end }}
       volumes:
-        {{- include "myriad.pkiVolume" (list . (list "ca.crt" "apiserver.crt" "apiserver.key" "etcd/ca.crt" "apiserver-etcd-client.crt" "apiserver-etcd-client.key" "apiserver-kubelet-client.crt" "apiserver-kubelet-client.key" "sa.pub" "sa.key" "front-proxy-ca.crt" "front-proxy-client.crt" "front-proxy-client.key" "bootstrap-objects.jsonl")) | nindent 8 }}
+        {{- if $etcdSecret }}
+        - name: etcd
+          secret: {secretName: {{ $etcdSecret }}, defaultMode: 0440}
+        {{- end }}
+        {{- include "myriad.volumes" (list . "apiserver" .Values.apiserver (list "apiserver.crt" "apiserver.key" "etcd/ca.crt" "apiserver-etcd-client.crt" "apiserver-etcd-client.key" "apiserver-kubelet-client.crt" "apiserver-kubelet-client.key" "sa.pub" "sa.key" "front-proxy-ca.crt" "front-proxy-client.crt" "front-proxy-client.key" "bootstrap-objects.jsonl")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "apiserver" .Values.apiserver.replicas) }}

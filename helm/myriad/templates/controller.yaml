@@ -9,7 +9,7 @@ spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list . "controller") | nindent 6 }}
   template:
-    metadata: {{- include "myriad.podMetadata" (list . "controller") | nindent 6 }}
+    metadata: {{- include "myriad.podMetadata" (list . "controller" .Values.controller) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "controller" .Values.controller) | nindent 6 }}
       containers:
@@ -43,13 +43,14 @@ spec:
             - {{ . | quote }}
             {{- end }}
           env:
-            {{- include "myriad.javaOptions" .Values.controller.javaOptions | nindent 12 }}
+            {{- include "myriad.env" .Values.controller | nindent 12 }}
             {{- include "myriad.roleEvents" . | nindent 12 }}
           ports:
             - {name: https, containerPort: 10257}
+            - {name: management, containerPort: 8083}
           volumeMounts:
-            {{- include "myriad.pkiMounts" . | nindent 12 }}
+            {{- include "myriad.mounts" .Values.controller | nindent 12 }}
       volumes:
-        {{- include "myriad.pkiVolume" (list . (list "controller-manager.conf" "sa.key" "ca.crt" "ca.key" "component.crt" "component.key")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "controller" .Values.controller (list "controller-manager.conf" "sa.key" "ca.key")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "controller" .Values.controller.replicas) }}
 {{- end }}

@@ -9,6 +9,7 @@ spec:
   clusterIP: None
   ports:
     - {name: https, port: 10250, targetPort: https}
+    - {name: management, port: 8085}
   selector: {{- include "myriad.selector" (list . "hollow-nodes") | nindent 4 }}
 ---
 apiVersion: apps/v1
@@ -23,7 +24,7 @@ spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list . "hollow-nodes") | nindent 6 }}
   template:
-    metadata: {{- include "myriad.podMetadata" (list . "hollow-nodes") | nindent 6 }}
+    metadata: {{- include "myriad.podMetadata" (list . "hollow-nodes" .Values.hollowNodes) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "hollow-nodes" .Values.hollowNodes) | nindent 6 }}
       containers:
@@ -44,11 +45,12 @@ spec:
             - {{ . | quote }}
             {{- end }}
           env:
-            {{- include "myriad.javaOptions" .Values.hollowNodes.javaOptions | nindent 12 }}
+            {{- include "myriad.env" .Values.hollowNodes | nindent 12 }}
           ports:
             - {name: https, containerPort: 10250}
+            - {name: management, containerPort: 8085}
           volumeMounts:
-            {{- include "myriad.pkiMounts" . | nindent 12 }}
+            {{- include "myriad.mounts" .Values.hollowNodes | nindent 12 }}
       volumes:
-        {{- include "myriad.pkiVolume" (list . (list "hollow-nodes.conf" "ca.crt" "component.crt" "component.key")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "hollow-nodes" .Values.hollowNodes (list "hollow-nodes.conf")) | nindent 8 }}
 {{- end }}

@@ -1,8 +1,9 @@
-{{- /* For the Prometheus Operator. Jobs are called as in docker-compose.yml, and 'release' tells installations apart, so that dashboards and alerts fit both. */ -}}
+{{- /* For the Prometheus Operator. The label "release" tells installations apart. */ -}}
 {{- $name := include "myriad.fullname" . -}}
-{{- $monitors := default dict .Values.serviceMonitors -}}
-{{- if $monitors.enabled }}
-{{- range $component, $port := dict "store" "metrics" "apiserver" "https" "controller" "https" "scheduler" "https" "hollow-nodes" "https" }}
+{{- $services := fromYaml (include "myriad.services" .) -}}
+{{- $prefixed := eq (include "myriad.jobNames" .) "prefixed" -}}
+{{- if (.Values.serviceMonitors).enabled }}
+{{- range $component, $service := $services }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -10,42 +11,49 @@ metadata:
   name: {{ $name }}-{{ $component }}
   labels:
     {{- include "myriad.labels" (list $ $component) | nindent 4 }}
-    {{- with $monitors.labels }}
+    {{- with $.Values.serviceMonitors.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  jobLabel: app.kubernetes.io/component
   selector:
     matchLabels: {{- include "myriad.selector" (list $ $component) | nindent 6 }}
   endpoints:
-    - port: {{ $port }}
+    - port: management
+      path: /actuator/prometheus
       scheme: https
       tlsConfig:
         serverName: {{ $name }}-component
-        ca: {secret: {name: {{ $name }}-pki, key: {{ eq $component "store" | ternary "etcd_ca.crt" "ca.crt" }}}}
+        ca: {secret: {name: {{ $name }}-pki, key: ca.crt}}
         cert: {secret: {name: {{ $name }}-pki, key: monitoring.crt}}
         keySecret: {name: {{ $name }}-pki, key: monitoring.key}
       relabelings:
-        - {targetLabel: release, replacement: {{ $.Release.Name }}}
-{{- if not (has $component (list "store" "apiserver" "hollow-nodes")) }}
+        - {action: replace, targetLabel: job, replacement: {{ ternary "myriad-" "" $prefixed }}{{ $component }}}
+        - {action: replace, targetLabel: release, replacement: {{ $.Release.Name | quote }}}
+      {{- if $prefixed }}
+      metricRelabelings:
+        - {action: replace, sourceLabels: [__name__], regex: "({{ include "myriad.renamedMetrics" $ }})", targetLabel: __name__, replacement: "myriad_${1}"}
+      {{- end }}
+{{- if not (has $component (list "store" "hollow-nodes")) }}
 ---
-# Only Prometheus looks for these.
+# Only for Prometheus. The API servers' other Service may be exposed outside the cluster.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}-{{ $component }}
+  name: {{ $name }}-{{ $component }}{{ if eq $component "apiserver" }}-metrics{{ end }}
   labels: {{- include "myriad.labels" (list $ $component) | nindent 4 }}
 spec:
   clusterIP: None
   ports:
-    - {name: https, port: {{ get (dict "controller" 10257 "scheduler" 10259) $component }}, targetPort: https}
+    {{- if ne $component "apiserver" }}
+    - {name: https, port: {{ $service.secure }}, targetPort: https}
+    {{- end }}
+    - {name: management, port: {{ $service.management }}}
   selector: {{- include "myriad.selector" (list $ $component) | nindent 4 }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $rules := default dict .Values.prometheusRules -}}
-{{- if $rules.enabled }}
-{{- $runs := dict "controller" (gt (int .Values.controller.replicas) 0) "scheduler" (gt (int .Values.scheduler.replicas) 0) }}
+{{- if (.Values.prometheusRules).enabled }}
+{{- $rules := include "myriad.queries" (list . (.Files.Get "rules.yml")) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -53,13 +61,13 @@ metadata:
   name: {{ $name }}
   labels:
     {{- include "myriad.labels" (list . "alerts") | nindent 4 }}
-    {{- with $rules.labels }}
+    {{- with .Values.prometheusRules.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
   groups:
-    {{- range (fromYaml (regexReplaceAll "job=\"([a-z-]+)\"" (.Files.Get "rules.yml") (printf "job=\"${1}\",release=\"%s\"" .Release.Name))).groups }}
-    {{- if ne (toString (get $runs .name)) "false" }}
+    {{- range (fromYaml (regexReplaceAll "\\bjob=~?\"[^\"]+\"" $rules (printf "${0},release=\"%s\"" .Release.Name))).groups }}
+    {{- if or (hasKey $services .name) (not (has .name (list "store" "controller" "scheduler" "hollow-nodes"))) }}
     - {{- toYaml . | nindent 6 }}
     {{- end }}
     {{- end }}

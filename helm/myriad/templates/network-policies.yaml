@@ -1,7 +1,8 @@
-{{- /* Values that 'helm upgrade --reuse-values' keeps may be older than networkPolicy. */ -}}
 {{- $policy := default dict .Values.networkPolicy -}}
 {{- if ne (toString $policy.enabled) "false" }}
 {{- $name := include "myriad.fullname" . -}}
+{{- $services := fromYaml (include "myriad.services" .) -}}
+{{- if $services.store }}
 # All data is in the stores: API servers and the other members reach them, and the clients in networkPolicy.storeClients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -25,10 +26,11 @@ spec:
         - podSelector:
             matchLabels: {{- include "myriad.selector" (list . "store") | nindent 14 }}
     # Health, and metrics for those who show a certificate.
-    - ports: [{port: 2381}]
-{{- range $component, $port := dict "apiserver" 6443 "controller" 10257 "scheduler" 10259 "hollow-nodes" 10250 }}
+    - ports: [{port: 2381}, {port: 8081}]
+{{- end }}
+{{- range $component, $service := omit $services "store" }}
 ---
-# What is served here asks who the caller is. No other port is anybody's.
+# Both ports authenticate their clients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -39,7 +41,7 @@ spec:
     matchLabels: {{- include "myriad.selector" (list $ $component) | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: {{ $port }}}]
+    - ports: [{port: {{ $service.secure }}}, {port: {{ $service.management }}}]
 {{- end }}
 ---
 apiVersion: networking.k8s.io/v1

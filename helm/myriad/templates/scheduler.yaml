@@ -9,7 +9,7 @@ spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list . "scheduler") | nindent 6 }}
   template:
-    metadata: {{- include "myriad.podMetadata" (list . "scheduler") | nindent 6 }}
+    metadata: {{- include "myriad.podMetadata" (list . "scheduler" .Values.scheduler) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "scheduler" .Values.scheduler) | nindent 6 }}
       containers:
@@ -30,13 +30,14 @@ spec:
             - {{ . | quote }}
             {{- end }}
           env:
-            {{- include "myriad.javaOptions" .Values.scheduler.javaOptions | nindent 12 }}
+            {{- include "myriad.env" .Values.scheduler | nindent 12 }}
             {{- include "myriad.roleEvents" . | nindent 12 }}
           ports:
             - {name: https, containerPort: 10259}
+            - {name: management, containerPort: 8084}
           volumeMounts:
-            {{- include "myriad.pkiMounts" . | nindent 12 }}
+            {{- include "myriad.mounts" .Values.scheduler | nindent 12 }}
       volumes:
-        {{- include "myriad.pkiVolume" (list . (list "scheduler.conf" "ca.crt" "component.crt" "component.key")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "scheduler" .Values.scheduler (list "scheduler.conf")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "scheduler" .Values.scheduler.replicas) }}
 {{- end }}

@@ -1,11 +1,6 @@
 {{- $name := include "myriad.fullname" . -}}
-{{- if .Release.IsUpgrade -}}
-{{- /* More members would begin a cluster of their own, and fewer have no majority. */ -}}
-{{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-store" $name) -}}
-{{- if and $installed (ne (int $installed.spec.replicas) (int .Values.store.replicas)) -}}
-{{- fail (printf "store.replicas cannot be changed after the installation: it is %d" (int $installed.spec.replicas)) -}}
-{{- end -}}
-{{- end -}}
+{{- if not (include "myriad.externalStore" .) }}
+{{- $installed := fromJson (include "myriad.installed" (list . "apps/v1" "StatefulSet" (printf "%s-store" $name))) }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -19,6 +14,7 @@ spec:
     - {name: client, port: 2379}
     - {name: peer, port: 2380}
     - {name: metrics, port: 2381}
+    - {name: management, port: 8081}
   selector: {{- include "myriad.selector" (list . "store") | nindent 4 }}
 ---
 apiVersion: apps/v1
@@ -33,7 +29,7 @@ spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list . "store") | nindent 6 }}
   template:
-    metadata: {{- include "myriad.podMetadata" (list . "store") | nindent 6 }}
+    metadata: {{- include "myriad.podMetadata" (list . "store" .Values.store) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "store" .Values.store) | nindent 6 }}
       terminationGracePeriodSeconds: 60
@@ -62,7 +58,7 @@ spec:
             - {{ . | quote }}
             {{- end }}
           env:
-            {{- include "myriad.javaOptions" .Values.store.javaOptions | nindent 12 }}
+            {{- include "myriad.env" .Values.store | nindent 12 }}
             - name: ETCD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: ETCD_ADVERTISE_CLIENT_URLS
@@ -73,11 +69,12 @@ spec:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
             - {name: metrics, containerPort: 2381}
+            - {name: management, containerPort: 8081}
           volumeMounts:
-            {{- include "myriad.pkiMounts" . | nindent 12 }}
+            {{- include "myriad.mounts" .Values.store | nindent 12 }}
             - {name: data, mountPath: /var/lib/myriad}
       volumes:
-        {{- include "myriad.pkiVolume" (list . (list "ca.crt" "etcd/ca.crt" "etcd/server.crt" "etcd/server.key" "etcd/peer.crt" "etcd/peer.key")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "store" .Values.store (list "etcd/ca.crt" "etcd/server.crt" "etcd/server.key" "etcd/peer.crt" "etcd/peer.key")) | nindent 8 }}
         {{- if not .Values.store.persistence.enabled }}
         - name: data
           emptyDir: {}
@@ -93,6 +90,8 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.store.persistence.size }}
+            # This template cannot be changed. A Job grows the claims instead.
+            storage: {{ (first (default (list dict) ($installed.spec).volumeClaimTemplates) | dig "spec" "resources" "requests" "storage" .Values.store.persistence.size) }}
   {{- end }}
 {{- include "myriad.disruptionBudget" (list . "store" .Values.store.replicas) }}
+{{- end }}

@@ -3,7 +3,6 @@ package io.myriad.cli;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import com.marcnuri.helm.TemplateCommand;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -33,6 +33,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** The Helm chart, linted and rendered by Helm itself. */
 final class ChartTest {
     private static final Path CHART = Path.of(System.getProperty("basedir", ".")).resolve("../helm/myriad").normalize();
+    /** A copy without the images that docker/images may have recorded in this checkout. */
+    private static Path rendered;
+
+    @BeforeAll
+    static void copy(@TempDir Path directory) throws IOException {
+        rendered = copyChart(directory);
+    }
+
+    static Path copyChart(Path copy) throws IOException {
+        try (Stream<Path> files = Files.walk(CHART, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.filter(each -> Files.isRegularFile(each) && !each.endsWith("images.yaml"))
+                    .toList()) {
+                Path target = copy.resolve(CHART.relativize(file).toString());
+                Files.createDirectories(target.getParent());
+                Files.copy(file, target);
+            }
+        }
+        return copy;
+    }
 
     @Test
     void passesTheLint() {
@@ -55,7 +74,8 @@ final class ChartTest {
                 "Deployment test-myriad-hollow-nodes",
                 "ServiceAccount test-myriad-roles", "Role test-myriad-roles", "RoleBinding test-myriad-roles",
                 "ServiceAccount test-myriad-pki", "Role test-myriad-pki", "RoleBinding test-myriad-pki",
-                "Job test-myriad-pki-HASH", "NetworkPolicy test-myriad-store", "NetworkPolicy test-myriad-apiserver",
+                "Job test-myriad-pki-HASH", "CronJob test-myriad-pki", "PersistentVolumeClaim test-myriad-pki",
+                "NetworkPolicy test-myriad-store", "NetworkPolicy test-myriad-apiserver",
                 "NetworkPolicy test-myriad-controller", "NetworkPolicy test-myriad-scheduler",
                 "NetworkPolicy test-myriad-hollow-nodes", "NetworkPolicy test-myriad-certificates");
         assertThat(flags(objects, "StatefulSet")).contains(
@@ -73,7 +93,7 @@ final class ChartTest {
                         "fullnameOverride=m")))
                 .containsExactlyInAnyOrder(
                         "Service m-store", "StatefulSet m-store", "Service m-apiserver", "Deployment m-apiserver",
-                        "ServiceAccount m-pki", "Role m-pki", "RoleBinding m-pki", "Job m-pki-HASH");
+                        "ServiceAccount m-pki", "Role m-pki", "RoleBinding m-pki", "Job m-pki-HASH", "CronJob m-pki");
     }
 
     @Test
@@ -118,14 +138,11 @@ final class ChartTest {
     @Test
     void wantsTheImagesThatThisRepositoryBuilds() throws IOException {
         Path root = CHART.resolve("../..").normalize();
-        Matcher version = Pattern.compile("<artifactId>myriad</artifactId>\\s*<version>(.*?)</version>")
+        Matcher version = Pattern.compile("<revision>(.*?)</revision>")
                 .matcher(Files.readString(root.resolve("pom.xml")));
         assertThat(version.find()).isTrue();
-        Set<String> built = new TreeSet<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve("docker"), "*.Dockerfile")) {
-            files.forEach(file -> built.add(
-                    "myriad/" + file.getFileName().toString().replace(".Dockerfile", "") + ":" + version.group(1)));
-        }
+        Set<String> built = Stream.of("store", "apiserver", "controller", "scheduler", "hollow-nodes", "cli")
+                .map(name -> "myriad/" + name + ":" + version.group(1)).collect(Collectors.toSet());
 
         Set<String> wanted = new TreeSet<>();
         for (Map<String, Object> pod : podSpecs(render())) {
@@ -161,7 +178,7 @@ final class ChartTest {
         assertThat(podSpecs(objects).toString()).contains("--endpoint=192.0.2.10:30443",
                 "--advertise-address=192.0.2.10", "--advertise-port=30443");
         assertThat(objects.toString()).contains("nodePort=30443");
-        for (String wrong : List.of("192.0.2.10", "api.example.com:443", "https://192.0.2.10:443")) {
+        for (String wrong : List.of("192.0.2.10", "https://192.0.2.10:443")) {
             assertThatThrownBy(() -> render("apiserver.endpoint=" + wrong)).hasMessageContaining("endpoint");
         }
     }
@@ -198,7 +215,7 @@ final class ChartTest {
     void theKubeletAsksOverTheNetwork() {
         for (Map<String, Object> pod : podSpecs(render())) {
             for (Map<String, Object> container : maps(pod, "containers")) {
-                if (container.get("name").equals("certificates")) {
+                if (container.get("name").equals("reconcile")) {
                     continue;
                 }
                 List<String> ports = maps(container, "ports").stream().map(port -> String.valueOf(port.get("name")))
@@ -227,15 +244,14 @@ final class ChartTest {
         Map<String, Map<String, Object>> services = objects.stream()
                 .filter(object -> object.get("kind").equals("Service"))
                 .collect(Collectors.toMap(object -> String.valueOf(
-                        map(map(object, "metadata"), "labels").get("app.kubernetes.io/component")), object -> object));
+                        map(map(object, "metadata"), "labels").get("app.kubernetes.io/component")), object -> object,
+                        (first, second) -> first.toString().contains("management") ? first : second));
         List<Map<String, Object>> monitors = objects.stream()
                 .filter(object -> object.get("kind").equals("ServiceMonitor")).toList();
-        assertThat(monitors).hasSize(5);
+        assertThat(monitors).hasSize(4);
         for (Map<String, Object> monitor : monitors) {
             assertThat(map(map(monitor, "metadata"), "labels")).containsEntry("team", "a");
             Map<String, Object> spec = map(monitor, "spec");
-            // The job is called as this label of the service says.
-            assertThat(spec).containsEntry("jobLabel", "app.kubernetes.io/component");
             Map<String, Object> service = services.get(String.valueOf(
                     map(map(spec, "selector"), "matchLabels").get("app.kubernetes.io/component")));
             assertThat(service).isNotNull();
@@ -244,20 +260,14 @@ final class ChartTest {
         }
         String rules = objects.stream().filter(object -> object.get("kind").equals("PrometheusRule")).findFirst()
                 .orElseThrow().toString();
-        assertThat(rules).contains("absent(up{job=\"store\",release=\"test\"} == 1)", "{{ $labels.instance }}")
-                .doesNotContain("job=\"scheduler\"").doesNotContainPattern("job=\"[a-z]+\"[^,]");
+        assertThat(rules).contains("absent(up{job=\"myriad-store\",release=\"test\"})", "{{ $labels.instance }}")
+                .doesNotContain("job=\"myriad-scheduler\"").doesNotContainPattern("job=\"[a-z-]+\"[^,]");
     }
 
     @Test
     void takesTheValuesOfTheChartBefore(@TempDir Path copy) throws IOException {
         // 'helm upgrade --reuse-values' has the defaults of the chart that was installed in place of this one's.
-        try (Stream<Path> files = Files.walk(CHART, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path target = copy.resolve(CHART.relativize(file).toString());
-                Files.createDirectories(target.getParent());
-                Files.copy(file, target);
-            }
-        }
+        copyChart(copy);
         Files.copy(CHART.resolveSibling("../cli/src/test/resources/chart-0.1.0-values.yaml").normalize(),
                 copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
 
@@ -269,8 +279,9 @@ final class ChartTest {
     @Test
     void bringsTheDashboards() {
         Map<String, Object> dashboards = render("dashboards.enabled=true").stream()
-                .filter(object -> name(object).equals("ConfigMap test-myriad-dashboards")).findFirst().orElseThrow();
-        assertThat(map(dashboards, "data")).containsKeys("overview.json", "apiserver.json", "store.json");
+                .filter(object -> name(object).equals("ConfigMap test-myriad-dashboard-overview")).findFirst()
+                .orElseThrow();
+        assertThat(map(dashboards, "data")).containsOnlyKeys("test-myriad-overview.json");
     }
 
     @Test
@@ -281,11 +292,12 @@ final class ChartTest {
     }
 
     private static List<Map<String, Object>> render(String... values) {
-        return render(CHART, values);
+        return render(rendered, values);
     }
 
     private static List<Map<String, Object>> render(Path chart, String... values) {
-        TemplateCommand template = new Helm(chart).template().withName("test").withNamespace("default");
+        TemplateCommand template = new Helm(chart).template().withName("test").withNamespace("default")
+                .set("image.verify", false); // Unlike `helm template`, this library would ask a cluster.
         for (String value : values) {
             template.set(value.substring(0, value.indexOf('=')), value.substring(value.indexOf('=') + 1));
         }
