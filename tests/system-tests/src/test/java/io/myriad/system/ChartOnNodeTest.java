@@ -60,7 +60,7 @@ class ChartOnNodeTest {
         assumeTrue("root".equals(System.getProperty("user.name")), "a node takes root");
         Program docker = new Program(Path.of("docker"), directory, Map.of());
         Set<String> images = new TreeSet<>();
-        Matcher matcher = IMAGE.matcher(new Helm(CHART).template().withName("m").call());
+        Matcher matcher = IMAGE.matcher(new Helm(CHART).template().withName("m").set("image.verify", false).call());
         while (matcher.find()) {
             images.add(matcher.group(1));
         }

@@ -1,24 +1,22 @@
 package io.myriad.system;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-import com.github.dockerjava.api.DockerClient;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.ComposeContainer;
 import org.testcontainers.containers.ContainerState;
 import org.testcontainers.containers.wait.strategy.Wait;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Await;
 
@@ -33,39 +32,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * docker-compose.yml, started. Skipped where no daemon of Docker's answers or the images are not there: this test builds
- * none and pulls none. docs/compose.md tells how to make them where nothing can be pulled.
+ * docker-compose.yml, built and started in a fresh clone. Skipped where no Docker daemon answers, or where BASE_IMAGE and
+ * BUILD_IMAGE are not set: docs/compose.md tells how to make these images where nothing can be pulled.
  */
 @Tag("containers")
 class ComposeTest {
-    private static final Path FILE = MyriadCommand.checkout().resolve("docker-compose.yml");
-    private static final List<String> IMAGES = List.of("store", "apiserver", "controller", "scheduler",
-            "hollow-nodes", "cli");
-    private static final Pattern TAG = Pattern.compile("IMAGE_TAG:-(.*?)}");
     private static final int NODES = 3;
     private static final int API_PORT = 6443;
     private static final int SOCKET_SECONDS = 5;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
     private static final String PROJECT = "com.docker.compose.project";
+
+    private static Path file;
 
     @TempDir
     private Path directory;
 
     @BeforeAll
-    static void requireDaemonAndImages() throws Exception {
+    static void requireDaemonAndImages(@TempDir Path clone) throws Exception {
         // Asked with a limit, and before Testcontainers is: without a daemon, or without its helper images, that waits for minutes.
         assumeTrue(succeeds("docker", "version", "--format", "{{.Server.Version}}"),
                 "no daemon of Docker's answers");
         assumeTrue(succeeds("docker", "compose", "version"), "there is no docker compose");
-        Matcher tag = TAG.matcher(Files.readString(FILE));
-        assertThat(tag.find()).isTrue();
-        for (String name : IMAGES) {
-            String image = "myriad/" + name + ":" + tag.group(1);
-            assumeTrue(succeeds("docker", "image", "inspect", image),
-                    "there is no image " + image + "; see docs/compose.md");
-        }
+        assumeTrue(System.getenv("BASE_IMAGE") != null && System.getenv("BUILD_IMAGE") != null,
+                "BASE_IMAGE and BUILD_IMAGE are not set; see docs/compose.md");
         assumeTrue("true".equals(System.getenv("TESTCONTAINERS_RYUK_DISABLED")),
                 "without TESTCONTAINERS_RYUK_DISABLED=true an image would be pulled");
+        new Program(Path.of("git"), clone, Map.of()).run("clone", MyriadCommand.checkout().toString(), ".");
+        file = clone.resolve("docker-compose.yml");
     }
 
     @Test
@@ -79,6 +73,13 @@ class ComposeTest {
                     return nodes.size() == NODES && nodes.stream().allMatch(ComposeTest::ready);
                 });
                 Workload.create(client);
+                assertThat(Files.getPosixFilePermissions(file.resolveSibling("myriad.kubeconfig")))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+                assertThat(new Program(Path.of("git"), file.getParent(), Map.of()).run("status", "--porcelain"))
+                        .isEmpty();
+                assertThat(container(compose, "ready").getLogs()).contains("http://localhost:3000");
+                Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
+                restoreSnapshot(apiServer, client);
                 apiServer.getDockerClient().killContainerCmd(apiServer.getContainerId()).exec();
             }
             assertThat(apiServer.isRunning()).isFalse();
@@ -100,7 +101,7 @@ class ComposeTest {
             String project = first.getContainerInfo().getConfig().getLabels().get(PROJECT);
             Program docker = new Program(Path.of("docker"), directory, environment());
             Program replace = new Program(Path.of("docker"), directory, environment(), "compose", "--project-name",
-                    project, "--file", FILE.toString());
+                    project, "--file", file.toString());
             List<Replacement> replacements = new ArrayList<>();
             for (String store : List.of("store-1", "store-2", "store-3")) {
                 replacements.add(Replacement.seamless("docker compose up --force-recreate " + store,
@@ -125,6 +126,24 @@ class ComposeTest {
         }
     }
 
+    private static long scrapedTargets() throws IOException {
+        try (InputStream targets = URI.create("http://127.0.0.1:9090/api/v1/targets").toURL().openStream()) {
+            return JsonMapper.shared().readTree(targets).at("/data/activeTargets").valueStream()
+                    .filter(target -> target.path("health").asString().equals("up")
+                            && target.path("scrapeUrl").asString().matches("https://.*/actuator/prometheus"))
+                    .count();
+        }
+    }
+
+    private void restoreSnapshot(ContainerState sibling, KubernetesClient client) throws Exception {
+        String project = sibling.getContainerInfo().getConfig().getLabels().get(PROJECT);
+        MyriadCommand myriad = new MyriadCommand(directory);
+        myriad.run("snapshot", "save", "backup.zip", "--compose", "--project-name", project);
+        Web.scale(client, 1);
+        System.out.print(myriad.run("snapshot", "restore", "backup.zip", "--compose", "--project-name", project));
+        Web.awaitAvailable(client, 4);
+    }
+
     /** As docker/rolling-update does it. */
     private static void up(Program compose, String service, String... flags) {
         List<String> command = new ArrayList<>(List.of("up", "--detach", "--no-deps", "--wait"));
@@ -139,15 +158,13 @@ class ComposeTest {
     }
 
     private static Map<String, String> environment() {
-        String base = System.getenv().getOrDefault("BASE_IMAGE", "myriad-base");
-        return Map.of("NODES", Integer.toString(NODES), "BASE_IMAGE", base, "PROMETHEUS_IMAGE", base, "GRAFANA_IMAGE",
-                base);
+        return Map.of("NODES", Integer.toString(NODES), "IMAGE_TAG", "test");
     }
 
     private static ComposeContainer compose() {
-        return new ComposeContainer("myriad", FILE.toFile()).withPull(false).withBuild(false)
+        return new ComposeContainer("myriad", file.toFile()).withPull(false).withBuild(true)
                 .withEnv(environment())
-                .withServices("hollow-nodes", "controller-1", "controller-2", "scheduler-1", "scheduler-2")
+                .withServices("ready", "prometheus")
                 .waitingFor("apiserver-1-1", Wait.forHealthcheck().withStartupTimeout(PATIENCE))
                 .waitingFor("apiserver-2-1", Wait.forHealthcheck().withStartupTimeout(PATIENCE))
                 .withStartupTimeout(PATIENCE);
@@ -158,32 +175,14 @@ class ComposeTest {
     }
 
     /** A client of one API server, through its port on this machine, as the user who made the cluster. It shows every failure. */
-    private KubernetesClient client(ContainerState server) throws IOException {
-        Path file = directory.resolve("admin.conf");
-        if (!Files.exists(file)) {
-            Files.writeString(file, administrator(server));
-        }
+    private KubernetesClient client(ContainerState server) {
         String port = server.getContainerInfo().getNetworkSettings().getPorts().getBindings().entrySet().stream()
                 .filter(entry -> entry.getKey().getPort() == API_PORT).findFirst().orElseThrow()
                 .getValue()[0].getHostPortSpec();
-        Config config = new ConfigBuilder(Config.fromKubeconfig(file.toFile()))
+        Config config = new ConfigBuilder(Config.fromKubeconfig(file.resolveSibling("myriad.kubeconfig").toFile()))
                 .withMasterUrl("https://localhost:" + port).withRequestTimeout(20_000).withRequestRetryBackoffLimit(0)
                 .build();
         return new KubernetesClientBuilder().withConfig(config).build();
-    }
-
-    /** The user's kubeconfig file, which only the service has that made it; it has ended. */
-    private static String administrator(ContainerState sibling) throws IOException {
-        DockerClient docker = sibling.getDockerClient();
-        String project = sibling.getContainerInfo().getConfig().getLabels().get(PROJECT);
-        String maker = docker.listContainersCmd().withShowAll(true).withLabelFilter(
-                Map.of(PROJECT, project, "com.docker.compose.service", "certificates")).exec()
-                .getFirst().getId();
-        try (TarArchiveInputStream files = new TarArchiveInputStream(
-                docker.copyArchiveFromContainerCmd(maker, "/pki/admin.conf").exec())) {
-            files.getNextEntry();
-            return new String(files.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     private static boolean succeeds(String... command) throws InterruptedException {

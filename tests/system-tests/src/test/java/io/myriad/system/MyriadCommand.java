@@ -19,7 +19,7 @@ final class MyriadCommand {
     record Result(int exitCode, String output) {}
 
     /** For whatever runs the command: with other values it would record its caches again. */
-    static final Map<String, String> TRAINING = Map.of("MYRIAD_TRAINING_PODS", "10");
+    static final Map<String, String> TRAINING = Map.of("MYRIAD_TRAINING_PODS", "10", "MYRIAD_ASSEMBLED", assembled());
     private static final Duration LIMIT = Duration.ofMinutes(10);
     /** The first call builds the product, where that has not been done. */
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
@@ -30,6 +30,14 @@ final class MyriadCommand {
 
     MyriadCommand(Path home) {
         this.home = home;
+    }
+
+    /** Returns the jars that this run of Maven has assembled; empty if it stops before the phase {@code package}. */
+    private static String assembled() {
+        Path target = checkout().resolve("dist/target");
+        return System.getProperty("java.class.path").contains(target + "/dist-")
+                ? target.resolve("build").toString()
+                : "";
     }
 
     /** The root of this checkout. */

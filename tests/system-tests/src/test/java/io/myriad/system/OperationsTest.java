@@ -98,8 +98,10 @@ class OperationsTest {
         system = new RunningSystem(myriad, NAME);
         try (KubernetesClient client = system.client()) {
             silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            String measured = Files.readString(MyriadCommand.checkout().resolve("tests/system-tests/src/test/resources/measured.yaml")).replace("PORT",
-                    Integer.toString(silent.getLocalPort()));
+            String measured = Files
+                    .readString(MyriadCommand.checkout().resolve("tests/system-tests/src/test/resources/measured.yaml"))
+                    .replace("PORT",
+                            Integer.toString(silent.getLocalPort()));
             client.load(new ByteArrayInputStream(measured.getBytes(StandardCharsets.UTF_8))).create();
             Workload.create(client);
         }

@@ -26,6 +26,7 @@ final class Program {
     private final List<String> command;
     private final Map<String, String> variables;
     private final Path directory;
+    private Duration limit = LIMIT;
 
     Program(Path file, Path directory, Map<String, String> variables, String... arguments) {
         command = new ArrayList<>(List.of(file.toString()));
@@ -39,7 +40,13 @@ final class Program {
         Map<String, String> more = new HashMap<>(variables);
         more.put(variable, value);
         return new Program(Path.of(command.getFirst()), directory, more,
-                command.subList(1, command.size()).toArray(String[]::new));
+                command.subList(1, command.size()).toArray(String[]::new)).within(limit);
+    }
+
+    /** Sets the time limit of each call. */
+    Program within(Duration longer) {
+        limit = longer;
+        return this;
     }
 
     /** Runs it; fails when it does not end well. Returns what it printed to its output. */
@@ -70,7 +77,7 @@ final class Program {
             Files.writeString(in, input);
             Process process = builder(arguments).redirectInput(in.toFile()).redirectOutput(out.toFile())
                     .redirectError(err.toFile()).start();
-            boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            boolean ended = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
                 process.destroyForcibly().waitFor();
             }
@@ -79,7 +86,7 @@ final class Program {
             Files.delete(out);
             Files.delete(err);
             if (!ended) {
-                throw new AssertionError(text(arguments) + " has not ended within " + LIMIT + ":\n" + output.out
+                throw new AssertionError(text(arguments) + " has not ended within " + limit + ":\n" + output.out
                         + output.err);
             }
             return output;

@@ -33,7 +33,7 @@ class ReleasedClusterTest {
     void startsWithAllThatWasInIt() throws Exception {
         MyriadCommand myriad = new MyriadCommand(home);
         Path directory = home.resolve("myriad/clusters").resolve(NAME);
-        unpack(directory);
+        unpack("cluster.zip", directory);
         Path state = directory.resolve("cluster.yaml");
         Files.writeString(state,
                 Files.readString(state).replaceAll("(?m)^kubeconfig: .*$",
@@ -70,10 +70,10 @@ class ReleasedClusterTest {
         uids.put(object.getKind(), object.getMetadata().getUid());
     }
 
-    private static void unpack(Path directory) throws IOException {
+    static void unpack(String archive, Path directory) throws IOException {
         Files.createDirectories(directory);
         try (InputStream file = Objects
-                .requireNonNull(ReleasedClusterTest.class.getResourceAsStream("/released/cluster.zip"));
+                .requireNonNull(ReleasedClusterTest.class.getResourceAsStream("/released/" + archive));
                 ZipInputStream zip = new ZipInputStream(file)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = directory.resolve(entry.getName());
