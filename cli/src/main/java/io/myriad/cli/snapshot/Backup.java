@@ -97,7 +97,7 @@ public record Backup(Installation installation, Progress progress, String versio
             });
         } catch (IOException e) {
             throw new UserError(member.name() + " cannot send a snapshot (" + e.getMessage()
-                    + "); correct that, and repeat the command", e);
+                    + "); " + StoreClient.remedy(e), e);
         }
     }
 }

@@ -136,7 +136,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
 
     private static UserError refused(String member, IOException cause) {
         return new UserError("nothing was restored, because " + member + " cannot take the snapshot ("
-                + FileErrors.describe(cause) + "); correct that, and repeat the command", cause);
+                + FileErrors.describe(cause) + "); " + StoreClient.remedy(cause), cause);
     }
 
     /** A member restarts right after a commit, so its response may be lost: the wait that follows decides. */

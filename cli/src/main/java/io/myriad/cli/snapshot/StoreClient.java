@@ -79,6 +79,12 @@ final class StoreClient implements AutoCloseable {
                 .proxyDetector(target -> null).build());
     }
 
+    /** Returns what the user can do about a failure of this class. */
+    static String remedy(IOException failure) {
+        return (String.valueOf(failure.getMessage()).contains("disk") ? "free some disk space there" : "see its log")
+                + ", and repeat the command";
+    }
+
     String name() {
         return name;
     }
