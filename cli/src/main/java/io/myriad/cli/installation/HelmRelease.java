@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.cli.api.HostCluster;
 import io.myriad.cli.api.Polling;
@@ -189,15 +190,19 @@ public final class HelmRelease extends ContainerInstallation {
         progress.step("Replacing the keys", step -> {
             CronJob renewal = host.call("read CronJob " + name,
                     client -> client.batch().v1().cronjobs().withName(name).require());
-            new SecretFiles(host, name).update(keys.directory(), keys.keyFiles());
-            Job job = new JobBuilder().withNewMetadata().withGenerateName(name + "-").endMetadata()
-                    .withSpec(renewal.getSpec().getJobTemplate().getSpec()).build();
+            Job job = new JobBuilder().withNewMetadata().withGenerateName(name + "-").withNamespace(host.namespace())
+                    .endMetadata().withSpec(renewal.getSpec().getJobTemplate().getSpec()).build();
             job.addOwnerReference(renewal);
-            return host.call("issue certificates with a Job of CronJob " + name,
-                    client -> client.resource(client.resource(job).create()).waitUntilCondition(
-                            current -> current != null && current.getStatus() != null
-                                    && current.getStatus().getCompletionTime() != null,
-                            limit.toSeconds(), TimeUnit.SECONDS));
+            // Between the next two changes, the certificates do not match their CAs.
+            host.call("create a Job", client -> client.resource(job).dryRun().create());
+            new SecretFiles(host, name).update(keys.directory(), keys.keyFiles());
+            try {
+                return host.call("issue certificates", client -> client.resource(client.resource(job).create())
+                        .waitUntilCondition(HelmRelease::isComplete, limit.toSeconds(), TimeUnit.SECONDS));
+            } catch (IOException e) {
+                throw new UserError(e.getMessage() + "; to finish the restore, run a Job of CronJob " + name
+                        + ", and then delete the release's pods", e);
+            }
         });
         progress.step("Restarting all services", step -> {
             List<Instance> before = instances();
@@ -213,6 +218,10 @@ public final class HelmRelease extends ContainerInstallation {
             });
             return "";
         });
+    }
+
+    private static boolean isComplete(@Nullable Job job) {
+        return job != null && job.getStatus() != null && job.getStatus().getCompletionTime() != null;
     }
 
     @Override
