@@ -1,8 +1,8 @@
 package io.myriad.system;
 
-import java.nio.file.Files;
-import java.io.InputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -232,7 +232,8 @@ final class ChartLifeTest {
     private Config administrator() {
         String encoded = kubectl.run("get", "secret", "myriad-pki", "--output=jsonpath={.data.admin\\.conf}");
         return new ConfigBuilder(Config.fromKubeconfig(new String(Base64.getDecoder().decode(encoded), UTF_8)))
-                .withNamespace("default").withMasterUrl("https://" + ENDPOINT).withRequestTimeout(20_000).withRequestRetryBackoffLimit(0)
+                .withNamespace("default").withMasterUrl("https://" + ENDPOINT).withRequestTimeout(20_000)
+                .withRequestRetryBackoffLimit(0)
                 .build();
     }
 
