@@ -465,8 +465,8 @@ final class MyriadTest {
             assertThat(myriad("start")).isEqualTo(1);
         }
 
-        assertThat(err()).endsWith(
-                "myriad: port apiserver/secure " + port + " of cluster 'myriad' is in use by another program\n");
+        assertThat(err()).endsWith("myriad: port apiserver/secure " + port + " of cluster 'myriad' is in use by another"
+                + " program; stop that program, and start the cluster again\n");
     }
 
     @Test
