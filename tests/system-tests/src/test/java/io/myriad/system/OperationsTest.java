@@ -238,7 +238,7 @@ class OperationsTest {
     /** Creates what the chart renders, as a trial; any field that is unknown or wrong is refused. Returns the kinds. */
     private static Set<String> accepted(KubernetesClient client, String... values) throws Exception {
         TemplateCommand template = new Helm(MyriadCommand.checkout().resolve("helm").resolve("myriad")).template()
-                .withName("trial").withNamespace("default");
+                .withName("trial").withNamespace("default").set("image.verify", false);
         for (String value : values) {
             template.set(value.substring(0, value.indexOf('=')), value.substring(value.indexOf('=') + 1));
         }

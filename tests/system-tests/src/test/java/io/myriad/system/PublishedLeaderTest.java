@@ -61,6 +61,7 @@ class PublishedLeaderTest {
         cluster = TestCluster.create(home, "host", "--nodes", "1");
         client = cluster.client();
         String chart = new Helm(MyriadCommand.checkout().resolve("helm/myriad")).template().withName("myriad")
+                .set("image.verify", false)
                 .withNamespace(NAMESPACE).call();
         client.resourceList(chart).items().stream().filter(item -> item.getMetadata().getName().equals(SERVICE_ACCOUNT))
                 .forEach(item -> client.resource(item).inNamespace(NAMESPACE).create());
