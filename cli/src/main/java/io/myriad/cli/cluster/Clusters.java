@@ -105,7 +105,8 @@ public final class Clusters {
     public void requireSpace() throws IOException {
         // The parent directory holds the locks, so it exists.
         Path existing = Files.exists(directory) ? directory : directory.resolveSibling("");
-        requireSpace(Files.getFileStore(existing).getUsableSpace());
+        // Files.getFileStore fails in a chroot whose root is not a mount point.
+        requireSpace(existing.toFile().getUsableSpace());
     }
 
     void requireSpace(long usableBytes) {

@@ -36,7 +36,7 @@ public record Clone(SnapshotFile snapshot) {
     public void extract(ClusterDirectory cluster, int members, Progress progress)
             throws IOException, InterruptedException {
         long needed = snapshot.dataBytes() * (1 + members) + Clusters.NEEDED_BYTES;
-        long available = Files.getFileStore(cluster.root()).getUsableSpace();
+        long available = cluster.root().toFile().getUsableSpace();
         if (available < needed) {
             throw new UserError(cluster.root() + ": the clone needs " + (needed >> 20) + " MiB of disk space, but "
                     + (available >> 20) + " MiB are available; free some, or set MYRIAD_HOME to another disk");

@@ -1,7 +1,7 @@
 package io.myriad.store.server.maintenance;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -51,15 +51,17 @@ public final class DiskSpace {
     /** Returns a supplier of the smallest free disk space among the directories. */
     public static LongSupplier of(Path... directories) {
         return () -> {
-            try {
-                long smallest = Long.MAX_VALUE;
-                for (Path directory : directories) {
-                    smallest = Math.min(smallest, Files.getFileStore(directory).getUsableSpace());
+            long smallest = Long.MAX_VALUE;
+            for (Path directory : directories) {
+                // Files.getFileStore fails in a chroot whose root is not a mount point.
+                File file = directory.toFile();
+                long usable = file.getUsableSpace();
+                if (usable == 0 && file.getTotalSpace() == 0) {
+                    return -1;
                 }
-                return smallest;
-            } catch (IOException e) {
-                return -1;
+                smallest = Math.min(smallest, usable);
             }
+            return smallest;
         };
     }
 
