@@ -74,11 +74,14 @@ class OperationsTest {
             Map.entry("prober_probe_total", "probes are calculated, not sent"));
     private static final Map<String, String> COLLECTIONS = Map.ofEntries(
             Map.entry("ConfigMap", "/api/v1/namespaces/default/configmaps"),
+            Map.entry("PersistentVolumeClaim", "/api/v1/namespaces/default/persistentvolumeclaims"),
+            Map.entry("Pod", "/api/v1/namespaces/default/pods"),
             Map.entry("Service", "/api/v1/namespaces/default/services"),
             Map.entry("ServiceAccount", "/api/v1/namespaces/default/serviceaccounts"),
             Map.entry("StatefulSet", "/apis/apps/v1/namespaces/default/statefulsets"),
             Map.entry("Deployment", "/apis/apps/v1/namespaces/default/deployments"),
             Map.entry("Job", "/apis/batch/v1/namespaces/default/jobs"),
+            Map.entry("CronJob", "/apis/batch/v1/namespaces/default/cronjobs"),
             Map.entry("NetworkPolicy", "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"),
             Map.entry("PodDisruptionBudget", "/apis/policy/v1/namespaces/default/poddisruptionbudgets"),
             Map.entry("Role", "/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles"),
