@@ -35,7 +35,7 @@ final class ChartCommands {
     private ChartCommands() {}
 
     static CommandSpec spec() {
-        CommandSpec chart = group("chart", "Commands for the pods of the Helm chart.")
+        return group("chart", "Commands for the pods of the Helm chart.")
                 .addSubcommand("reconcile", command(ChartCommands::reconcile,
                         "Change the objects of a release that Helm does not manage.")
                         .addOption(text(OWNER, "NAME", "the release's ServiceAccount"))
@@ -53,8 +53,6 @@ final class ChartCommands {
                         .addOption(text(Setting.NODES.flag(), "N", "the number of simulated nodes"))
                         .addOption(flag(WORKLOAD, "run a Deployment, which needs controllers, a scheduler and nodes"))
                         .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(), "the limit for each check")));
-        chart.usageMessage().hidden(true);
-        return chart;
     }
 
     private static void reconcile(ParseResult arguments, Session session) throws IOException {

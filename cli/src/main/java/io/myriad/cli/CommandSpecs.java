@@ -23,11 +23,8 @@ final class CommandSpecs {
     }
 
     static CommandSpec named(CommandSpec spec) {
-        return spec.addOption(OptionSpec.builder(Commands.NAME).type(String.class)
-                .paramLabel(Setting.NAME.placeholder())
-                .description(
-                        "name of the cluster (" + Setting.NAME.defaultValue() + "; " + Setting.NAME.variable() + ")")
-                .build());
+        return spec.addOption(text(Commands.NAME, Setting.NAME.placeholder(),
+                "name of the cluster (" + Setting.NAME.defaultValue() + "; " + Setting.NAME.variable() + ")"));
     }
 
     static OptionSpec outputOption() {

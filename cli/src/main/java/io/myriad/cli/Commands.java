@@ -128,10 +128,8 @@ final class Commands {
                 "Run a cluster through its lifecycle while the JVM records its AOT cache."));
         root.addSubcommand("prepare-test",
                 hidden(new PrepareTestCommand(), "Write the files for the controllers and nodes of a test."));
-        root.addSubcommand("chart", ChartCommands.spec());
-        CommandSpec man = command(new ManCommand(), "Print the manual page.");
-        man.usageMessage().hidden(true);
-        root.addSubcommand("man", man);
+        root.addSubcommand("chart", hide(ChartCommands.spec()));
+        root.addSubcommand("man", hide(command(new ManCommand(), "Print the manual page.")));
         root.addOption(OptionSpec.builder("--version").versionHelp(true).description("print the version").build());
         EXAMPLES.forEach((name, examples) -> example(root, name, examples));
         return new CommandLine(root).setPosixClusteredShortOptionsAllowed(false);
@@ -247,16 +245,14 @@ final class Commands {
     }
 
     private static OptionSpec waiting(String description) {
-        return OptionSpec.builder(Setting.WAIT.flag()).type(String.class).paramLabel(Setting.WAIT.placeholder())
-                .description(description + " (" + Setting.WAIT.defaultValue() + ")").build();
+        return text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
+                description + " (" + Setting.WAIT.defaultValue() + ")");
     }
 
     private static CommandSpec token() {
         CommandSpec create = named(command(new TokenCreateCommand(), "Create a token and print it."))
-                .addOption(OptionSpec.builder(TTL).type(String.class).paramLabel(Setting.WAIT.placeholder())
-                        .description(
-                                "lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")")
-                        .build())
+                .addOption(text(TTL, Setting.WAIT.placeholder(),
+                        "lifetime of the token, such as 30m; 0 means it never expires (" + DEFAULT_TTL + ")"))
                 .addOption(flag(PRINT_JOIN_COMMAND, "print the full 'kubeadm join' command instead of only the token"))
                 .addOption(outputOption());
         CommandSpec list = named(command(new TokenListCommand(), "List the tokens.")).addOption(outputOption());
@@ -324,20 +320,20 @@ final class Commands {
                         .paramLabel("HOST")
                         .description("a DNS name or IP address of the services; can be repeated")
                         .build())
-                .addOption(OptionSpec.builder(SECRET).type(String.class).paramLabel("NAME")
-                        .description("store the files in this Secret; only in a pod").build())
+                .addOption(text(SECRET, "NAME", "store the files in this Secret; only in a pod"))
                 .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
                         .description("URL of the API server for the kubeconfig files").build())
-                .addOption(OptionSpec.builder(ENDPOINT).type(String.class).paramLabel("HOST:PORT")
-                        .description("API server endpoint for nodes that join with kubeadm (taken from --server)")
-                        .build())
+                .addOption(text(ENDPOINT, "HOST:PORT",
+                        "API server endpoint for nodes that join with kubeadm (taken from --server)"))
                 .addOption(text(SERVICE_CIDR, "CIDR", "the API server's --service-cluster-ip-range ("
                         + ServiceRange.DEFAULT.text() + ")"));
     }
 
     private static CommandSpec hidden(Action action, String description) {
-        CommandSpec spec = command(action, description)
-                .addPositional(positional("DIR", "the output directory"));
+        return hide(command(action, description).addPositional(positional("DIR", "the output directory")));
+    }
+
+    private static CommandSpec hide(CommandSpec spec) {
         spec.usageMessage().hidden(true);
         return spec;
     }

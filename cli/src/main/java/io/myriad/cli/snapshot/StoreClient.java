@@ -13,7 +13,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.stub.AbstractStub;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
@@ -90,7 +89,7 @@ final class StoreClient implements AutoCloseable {
     }
 
     StatusResponse status() throws IOException {
-        return call(() -> within(REQUEST_LIMIT, MaintenanceGrpc.newBlockingStub(channel))
+        return call(() -> MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .status(StatusRequest.getDefaultInstance()));
     }
 
@@ -100,14 +99,15 @@ final class StoreClient implements AutoCloseable {
      * @param linearizable whether the member must first apply all acknowledged writes, which needs a quorum
      */
     RangeResponse count(boolean linearizable) throws IOException {
-        return call(() -> within(REQUEST_LIMIT, KVGrpc.newBlockingStub(channel)).range(RangeRequest.newBuilder()
-                .setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true).setSerializable(!linearizable).build()));
+        return call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .range(RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true)
+                        .setSerializable(!linearizable).build()));
     }
 
     void download(Download download) throws IOException {
         call(() -> {
-            Iterator<SnapshotResponse> parts = within(TRANSFER_LIMIT, MaintenanceGrpc.newBlockingStub(channel))
-                    .snapshot(SnapshotRequest.getDefaultInstance());
+            Iterator<SnapshotResponse> parts = MaintenanceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(TRANSFER_LIMIT).snapshot(SnapshotRequest.getDefaultInstance());
             parts.forEachRemaining(part -> download.accept(part.getBlob().toByteArray(), part.getRemainingBytes()));
             return parts;
         });
@@ -132,11 +132,7 @@ final class StoreClient implements AutoCloseable {
     }
 
     private RestoreGrpc.RestoreBlockingStub restore(Duration limit) {
-        return within(limit, RestoreGrpc.newBlockingStub(channel));
-    }
-
-    private static <S extends AbstractStub<S>> S within(Duration limit, S stub) {
-        return stub.withDeadlineAfter(limit);
+        return RestoreGrpc.newBlockingStub(channel).withDeadlineAfter(limit);
     }
 
     private <T> T call(Supplier<T> request) throws IOException {
