@@ -21,7 +21,8 @@ public final class ComponentCertificates {
         CertificateExpiry expiry = new CertificateExpiry(registry);
         expiry.report("kubeconfig", config.credentials()::certificates);
         if (!config.authorities().isEmpty()) {
-            expiry.report("kubeconfig-ca", () -> parse(config.authorities()));
+            List<X509Certificate> authorities = parse(config.authorities());
+            expiry.report("kubeconfig-ca", () -> authorities);
         }
         if (serving.port() != 0) {
             new CertificateFiles(expiry::report).credential("serving", serving.certificate(), serving.key())
@@ -33,7 +34,7 @@ public final class ComponentCertificates {
         try {
             return PemKeys.parseCertificates(authorities);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the kubeconfig's CAs were valid when it was read", e);
+            throw new IllegalStateException("failed to parse the kubeconfig's certificate authorities", e);
         }
     }
 }
