@@ -104,7 +104,7 @@ public final class Management {
         try (InputStream in = successful ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] body = in == null ? new byte[0] : in.readAllBytes();
             if (!successful) {
-                throw new IOException("status " + connection.getResponseCode() + ": " + new String(body, UTF_8));
+                throw new IOException("HTTP status " + connection.getResponseCode() + ": " + new String(body, UTF_8));
             }
             return body;
         }

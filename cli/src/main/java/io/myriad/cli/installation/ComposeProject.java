@@ -95,7 +95,7 @@ public final class ComposeProject extends ContainerInstallation {
     @Override
     public InetSocketAddress storeAddress(Instance member) throws IOException, InterruptedException {
         if (container(member.name()).at("/HostConfig/PortBindings").path(STORE_PORT + "/tcp").isEmpty()) {
-            throw new UserError(description() + " does not publish the stores' ports, as earlier versions did not;"
+            throw new UserError(description() + " does not publish the stores' client ports;"
                     + " upgrade it with docker/rolling-update");
         }
         JsonNode binding = JsonMapper.shared().readTree(docker.run("inspect", id(member.name()))).path(0)

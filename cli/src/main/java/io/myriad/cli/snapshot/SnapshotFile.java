@@ -141,7 +141,7 @@ public final class SnapshotFile implements AutoCloseable {
     /** {@link ZipFile} does not verify checksums. */
     private static void check(ZipEntry entry, CheckedInputStream read) throws ZipException {
         if (read.getChecksum().getValue() != entry.getCrc()) {
-            throw new ZipException("wrong checksum of " + entry.getName());
+            throw new ZipException("checksum mismatch in " + entry.getName());
         }
     }
 
@@ -235,7 +235,7 @@ public final class SnapshotFile implements AutoCloseable {
                     throw new InterruptedIOException();
                 }
                 if (offset + chunk.length > data.getSize()) {
-                    throw new ZipException("wrong size of " + DATA);
+                    throw new ZipException("size mismatch in " + DATA);
                 }
                 sink.accept(offset, chunk);
                 offset += chunk.length;
