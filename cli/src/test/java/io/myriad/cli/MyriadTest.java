@@ -38,7 +38,10 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The whole command against processes that only pretend to be services. */
+/**
+ * The whole command against processes that only pretend to be services. The class is long because all its tests share
+ * the setup and cleanup of those processes.
+ */
 @Timeout(180)
 final class MyriadTest {
     private static final String OTHER_KUBECONFIG = """
