@@ -37,7 +37,8 @@ public final class HollowNodeService implements Service {
     private final NodeClients clients;
     private final NodeLoop loop;
     private final Thread thread;
-    private final ApiNodeWriter writer;
+    private final ApiSender sender;
+    private final ApiPodWriter podWriter;
     private final HollowNodeOptions options;
     private final Supplier<String> metricsText;
     private final MeterRegistry registry;
@@ -53,8 +54,10 @@ public final class HollowNodeService implements Service {
         this.metricsText = metricsText;
         this.registry = registry;
         this.clients = clients;
-        this.writer = new ApiNodeWriter(clients, options.behavior(), programs, Clock.systemUTC(), registry);
-        this.loop = new NodeLoop(options.profile(), options.nodes(), writer, Clock.systemUTC(),
+        this.sender = new ApiSender(clients, Clock.systemUTC(), registry);
+        this.podWriter = new ApiPodWriter(clients, sender, options.behavior(), programs, registry);
+        this.loop = new NodeLoop(options.profile(), options.nodes(),
+                new ApiNodeWriter(clients, sender, options.behavior()), podWriter, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
         this.events = options.behavior().stages().isEmpty()
@@ -94,10 +97,10 @@ public final class HollowNodeService implements Service {
                     Map.of("nodes", () -> readyNodes() == nodes()), metricsText, authorizer)
                     .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
-            writer.podsSeenBy(kubelets::podChanged);
+            podWriter.podsSeenBy(kubelets::podChanged);
             server = kubelets;
         }
-        writer.answerTo(loop::submit);
+        sender.answerTo(loop::submit);
         thread.start();
         players.forEach(player -> player.start(clients.informers()));
     }

@@ -23,11 +23,11 @@ final class CommandResults {
 
     private record Run(Future<?> future, Set<PodWorker> waiting) {}
 
-    private final NodeApi api;
+    private final PodApi api;
     private final Cache<String, CommandOutcomes> known = Caches.withMaximumSize(KNOWN_MAX);
     private final Map<String, Run> running = new HashMap<>();
 
-    CommandResults(NodeApi api) {
+    CommandResults(PodApi api) {
         this.api = api;
     }
 
@@ -37,7 +37,7 @@ final class CommandResults {
         CommandOutcomes ends = known.getIfPresent(commands.key());
         if (ends == null) {
             running.computeIfAbsent(commands.key(), key -> new Run(
-                    api.runCommands(pod.kubelet().index, pod.pod().namespace(), commands), new LinkedHashSet<>()))
+                    api.runCommands(pod.node().index, pod.pod().namespace(), commands), new LinkedHashSet<>()))
                     .waiting().add(pod);
         }
         return ends;

@@ -1,18 +1,12 @@
 package io.myriad.hollow.core;
 
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Cidr;
-import io.myriad.api.value.Quantity;
 
 /**
  * A simulated kubelet: registers its Node, renews its Lease, reports its status and runs its pods.
@@ -40,9 +34,9 @@ final class Kubelet {
 
     final int index;
     final String name;
-    final PodEvents events;
-    final KubeletContext context;
-    private final Map<String, PodWorker> pods = new HashMap<>();
+    private final NodeApi api;
+    private final KubeletContext context;
+    private final NodePods pods;
     private String uid = "";
     /** The Lease as last returned by the API server, or empty. */
     private byte[] lease = {};
@@ -64,18 +58,19 @@ final class Kubelet {
     private TimingWheel.@Nullable Timer nextRenewal;
     private boolean watchesPods;
     private boolean gone;
-    private @Nullable PodAddresses addresses;
-    private List<String> hostAddresses = List.of();
+    private NodeView view;
 
-    Kubelet(int index, KubeletContext context) {
+    Kubelet(int index, NodeApi api, KubeletContext context) {
         this.index = index;
         this.name = context.profile().namePrefix() + index;
         this.context = context;
-        this.events = new PodEvents(context.api(), name);
+        this.api = api;
+        this.view = NodeView.of(context.profile(), name, List.of());
+        this.pods = new NodePods(this, context);
     }
 
     void start() {
-        context.api().register(index, name,
+        api.register(index, name,
                 NodeObjects.node(context.profile(), name, index, context.clock().instant()));
     }
 
@@ -85,17 +80,7 @@ final class Kubelet {
             case NodeInput.LeaseWritten written -> leaseWritten(written);
             case NodeInput.StatusWritten written -> statusWritten(written);
             case NodeInput.StatusDiffers differs -> statusDiffers(differs.version());
-            case NodeInput.PodSeen seen -> podSeen(seen);
-            case NodeInput.PodsListed listed -> context.mounts().podsListed(index);
-            case NodeInput.ObjectRead read -> context.objects().read(read);
-            case NodeInput.CommandsRun run -> context.commands().finished(run);
-            case NodeInput.PodWritten written -> {
-                context.podWrites().answered();
-                PodWorker pod = pods.get(written.uid());
-                if (pod != null) {
-                    pod.written(written.code());
-                }
-            }
+            case NodeInput.ForPods forPods -> pods.handle(forPods);
         }
     }
 
@@ -129,20 +114,17 @@ final class Kubelet {
         List<Cidr> ranges = registered.podRanges().isEmpty()
                 ? own
                 : Stream.of(registered.podRanges().split(",")).map(Cidr::parse).toList();
-        hostAddresses = Addresses.ofNode(index, ranges);
-        if (!watchesPods) {
-            addresses = new PodAddresses(ranges);
-        }
-        context.api().nodeEvent(name, uid, "Starting", "Starting kubelet.");
+        view = NodeView.of(context.profile(), name, Addresses.ofNode(index, ranges));
+        api.nodeEvent(name, uid, "Starting", "Starting kubelet.");
         writeLease();
         if (!watchesPods) {
-            context.api().watchPods(index, name);
+            pods.start(ranges);
             watchesPods = true;
         }
         if (registered.created()) {
-            context.api().nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
+            api.nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
             reportLater();
-        } else if (registered.reported() && !isStatusStale() && hostAddresses.equals(Addresses.ofNode(index, own))) {
+        } else if (registered.reported() && !isStatusStale() && view.addresses().equals(Addresses.ofNode(index, own))) {
             // A random delay within the interval spreads the status updates of many nodes.
             reportAfter((long) (context.profile().statusIntervalMillis() * context.random().nextDouble()));
         } else {
@@ -164,8 +146,8 @@ final class Kubelet {
     private void report() {
         if (!gone && !reporting) {
             correctingStatus = isStatusStale();
-            context.api().patchNode(index, name,
-                    NodeObjects.heartbeat(context.profile(), name, hostAddresses, correctingStatus,
+            api.patchNode(index, name,
+                    NodeObjects.heartbeat(context.profile(), name, view.addresses(), correctingStatus,
                             context.clock().instant()));
             reporting = true;
             presumedNotReady = false;
@@ -189,7 +171,7 @@ final class Kubelet {
         } else {
             reportLater();
             if (correctingStatus) {
-                pods.values().forEach(pod -> pod.guard(PodWorker::compare));
+                pods.compare();
             }
         }
     }
@@ -216,9 +198,9 @@ final class Kubelet {
         Instant now = context.clock().instant();
         lastLeaseAttempt = now;
         if (lease.length == 0) {
-            context.api().createLease(index, NodeObjects.lease(context.profile(), name, uid, now));
+            api.createLease(index, NodeObjects.lease(context.profile(), name, uid, now));
         } else {
-            context.api().renewLease(index, name, NodeObjects.renewed(lease, now));
+            api.renewLease(index, name, NodeObjects.renewed(lease, now));
         }
     }
 
@@ -253,13 +235,13 @@ final class Kubelet {
                     ? (long) (interval * context.random().nextDouble())
                     : context.jittered(interval, RENEWAL_JITTER);
             renewAfter(next);
-            pods.values().forEach(pod -> pod.guard(PodWorker::review));
+            pods.review();
             if (hadEnded) {
                 presumedNotReady = true; // the node watch that would report NotReady may be the last to reconnect
                 report();
             }
         } else if (written.code() == 409) {
-            context.api().readLease(index, name);
+            api.readLease(index, name);
             reportedAt = 0; // the store may have been restored from a backup
             if (isStatusStale()) {
                 report();
@@ -272,56 +254,9 @@ final class Kubelet {
         }
     }
 
-    // ---- pods
-
-    private void podSeen(NodeInput.PodSeen seen) {
-        PodView before = seen.before();
-        PodView now = seen.now();
-        if (before != null && (now == null || !now.uid().equals(before.uid()))) {
-            PodWorker worker = pods.remove(before.uid());
-            if (worker != null) {
-                worker.gone();
-            }
-        }
-        PodAddresses range = addresses;
-        if (now != null && range != null) {
-            pods.computeIfAbsent(now.uid(), added -> new PodWorker(now, this, range)).guard(worker -> worker.seen(now));
-        }
-    }
-
-    /** Returns the node's IP addresses, which host-network pods share. */
-    List<String> hostAddresses() {
-        return hostAddresses;
-    }
-
-    /** Whether another pod on this node uses one of the host ports. */
-    boolean hasHostPortConflict(PodWorker worker, List<HostPort> ports) {
-        Set<HostPort> taken = new HashSet<>();
-        pods.values().stream().filter(other -> other != worker)
-                .forEach(other -> other.hostPorts().forEach(port -> taken.addAll(port.claims())));
-        return ports.stream().flatMap(port -> port.conflicts().stream()).anyMatch(taken::contains);
-    }
-
-    /** Returns why the node cannot satisfy the spec's resource requests for one of its pods, or empty if it can. */
-    String insufficientResources(PodWorker worker, PodSpec spec) {
-        for (String resource : List.of("cpu", "memory")) {
-            long capacity = resource.equals("cpu") ? context.profile().milliCpu() : context.profile().memoryBytes();
-            long wanted = amount(resource, spec.resources().path("requests"));
-            long used = 0;
-            for (PodWorker other : pods.values()) {
-                used += other == worker ? 0 : amount(resource, other.requests());
-            }
-            if (wanted > capacity - used) {
-                return "Node didn't have enough resource: " + resource + ", requested: " + wanted + ", used: " + used
-                        + ", capacity: " + capacity;
-            }
-        }
-        return "";
-    }
-
-    private static long amount(String resource, JsonNode requests) {
-        String text = requests.path(resource).asString("0");
-        return resource.equals("cpu") ? Quantity.parse(text).milliValue() : Quantity.parse(text).value();
+    /** Returns what the kubelet knows of its Node. */
+    NodeView view() {
+        return view;
     }
 
     // ---- errors

@@ -14,11 +14,14 @@ public sealed interface NodeInput {
     /** Returns the index of the target node. */
     int node();
 
+    /** A message about the pods of a node. */
+    sealed interface ForPods extends NodeInput {}
+
     /** A pod on the node was added, updated or, if {@code now} is null, deleted. */
-    record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements NodeInput {}
+    record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements ForPods {}
 
     /** The initial list of the node's pods has been delivered. */
-    record PodsListed(int node) implements NodeInput {}
+    record PodsListed(int node) implements ForPods {}
 
     /**
      * The result of registering a Node.
@@ -62,7 +65,7 @@ public sealed interface NodeInput {
      */
     record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume)
             implements
-                NodeInput {
+                ForPods {
         private static final String PROVISIONER = "simulated.myriad.io";
         private static final Set<String> SHARED_MODES = Set.of("ReadWriteMany", "ReadOnlyMany");
 
@@ -89,8 +92,8 @@ public sealed interface NodeInput {
      * @param ends their outcomes, or null after an unexpected error
      * @param problem that error, or empty
      */
-    record CommandsRun(int node, String key, @Nullable CommandOutcomes ends, String problem) implements NodeInput {}
+    record CommandsRun(int node, String key, @Nullable CommandOutcomes ends, String problem) implements ForPods {}
 
     /** The result of a pod status update or a pod deletion. */
-    record PodWritten(int node, String uid, int code) implements NodeInput {}
+    record PodWritten(int node, String uid, int code) implements ForPods {}
 }

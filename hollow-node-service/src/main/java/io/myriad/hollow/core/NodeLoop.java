@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread that drives all simulated kubelets: passes them responses and changes, and fires their timers. Requests
- * are sent through {@link NodeApi} without blocking.
+ * are sent through {@link NodeApi} and {@link PodApi} without blocking.
  */
 public final class NodeLoop {
     private static final Logger log = LoggerFactory.getLogger(NodeLoop.class);
@@ -44,17 +44,18 @@ public final class NodeLoop {
      * @param nowMillis the current time on the monotonic clock that is passed to {@link #step}
      * @param nodes at most {@link NodeProfile#nodesMax}
      */
-    public NodeLoop(NodeProfile profile, int nodes, NodeApi api, InstantSource clock, RandomGenerator random,
+    public NodeLoop(NodeProfile profile, int nodes, NodeApi api, PodApi podApi, InstantSource clock,
+            RandomGenerator random,
             long nowMillis) {
         this.api = api;
         this.profile = profile;
         this.wheel = new TimingWheel(nowMillis);
-        ReferencedObjects objects = new ReferencedObjects(api, wheel);
-        KubeletContext context = new KubeletContext(profile, api, wheel, clock, random, objects,
-                new VolumeMounts(nodes, objects, wheel), podWrites, new CommandResults(api));
+        ReferencedObjects objects = new ReferencedObjects(podApi, wheel);
+        KubeletContext context = new KubeletContext(profile, podApi, wheel, clock, random, objects,
+                new VolumeMounts(nodes, objects, wheel), podWrites, new CommandResults(podApi));
         this.kubelets = new Kubelet[nodes];
         for (int i = 0; i < nodes; i++) {
-            kubelets[i] = new Kubelet(i, context);
+            kubelets[i] = new Kubelet(i, api, context);
         }
     }
 

@@ -33,9 +33,9 @@ final class PodAllocation {
     /** Allocates the pod's desired resources if they fit on the node. Returns whether anything changed. */
     boolean resize(PodWorker worker) {
         PodView pod = worker.pod();
-        PodEvents events = worker.kubelet().events;
+        PodEvents events = worker.node().events;
         String before = problem;
-        problem = worker.kubelet().insufficientResources(worker, pod.spec());
+        problem = worker.node().insufficientResources(worker, pod.spec());
         if (problem.isEmpty()) {
             spec = pod.spec();
             events.normal(pod, "ResizeStarted", "Pod resize started: " + PodStatuses.resources(pod, ""));

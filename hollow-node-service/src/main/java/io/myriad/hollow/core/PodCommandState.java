@@ -25,7 +25,7 @@ final class PodCommandState {
             return pod;
         }
         if (ends == null && !isPending() && !pod.terminating() && !pod.hasEnded()) {
-            CommandOutcomes known = worker.kubelet().context.commands().request(worker, commands);
+            CommandOutcomes known = worker.node().context.commands().request(worker, commands);
             if (known == null) {
                 awaited = commands.key();
             } else {
@@ -40,14 +40,14 @@ final class PodCommandState {
         ends = result;
         for (CommandOutcomes.Outcome end : result.all()) {
             if (!end.problem().isEmpty()) {
-                worker.kubelet().events.startFailed(worker.pod(), end.container(), end.problem());
+                worker.node().events.startFailed(worker.pod(), end.container(), end.problem());
             }
         }
     }
 
     void cancel() {
         if (isPending()) {
-            worker.kubelet().context.commands().cancel(worker, awaited);
+            worker.node().context.commands().cancel(worker, awaited);
             awaited = "";
         }
     }

@@ -138,7 +138,7 @@ final class PodContainers {
             start(null);
         } else if (!lookupInFlight) {
             lookupInFlight = true;
-            context().objects().check(worker.kubelet().index, spec().references(), missing -> {
+            context().objects().check(worker.node().index, spec().references(), missing -> {
                 lookupInFlight = false;
                 if (state != State.RUNNING && state != State.ENDED) {
                     worker.guard(guarded -> start(missing));
@@ -511,11 +511,11 @@ final class PodContainers {
     }
 
     private PodEvents events() {
-        return worker.kubelet().events;
+        return worker.node().events;
     }
 
     private KubeletContext context() {
-        return worker.kubelet().context;
+        return worker.node().context;
     }
 
     private Instant clock() {

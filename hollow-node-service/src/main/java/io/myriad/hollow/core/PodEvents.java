@@ -3,7 +3,7 @@ package io.myriad.hollow.core;
 import java.util.Locale;
 
 /** Records a node's pod events with the kubelet's reasons and messages. */
-record PodEvents(NodeApi api, String node) {
+record PodEvents(PodApi api, String node) {
     private static final String CONTAINERS = "containers";
 
     /** Records a Normal event about the whole pod. */

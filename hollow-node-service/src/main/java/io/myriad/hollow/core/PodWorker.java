@@ -33,7 +33,7 @@ final class PodWorker {
         NEW, ACTIVE, STOPPING, REMOVING
     }
 
-    private final Kubelet kubelet;
+    private final NodePods node;
     private final PodAddresses addresses;
     private final PodContainers containers = new PodContainers(this);
     private final PodWrites writes = new PodWrites(this);
@@ -60,16 +60,16 @@ final class PodWorker {
     /** Whether the last review found a difference, which may have been due to a write not yet observed. */
     private boolean mismatchSuspected;
 
-    PodWorker(PodView pod, Kubelet kubelet, PodAddresses addresses) {
+    PodWorker(PodView pod, NodePods node, PodAddresses addresses) {
         this.original = pod;
         this.pod = pod;
         this.allocation = new PodAllocation(pod.spec());
-        this.kubelet = kubelet;
+        this.node = node;
         this.addresses = addresses;
     }
 
-    Kubelet kubelet() {
-        return kubelet;
+    NodePods node() {
+        return node;
     }
 
     /** Returns the last observed state of the pod. */
@@ -98,7 +98,7 @@ final class PodWorker {
             abandon(now.problem());
         }
         if (state == State.NEW && !now.address().isEmpty()) {
-            kubelet.context.mounts().adopt(this); // a pod with an IP already has its volumes mounted
+            node.context.mounts().adopt(this); // a pod with an IP already has its volumes mounted
         }
         if (now.terminating() && (state == State.NEW || state == State.ACTIVE)) {
             stop();
@@ -154,7 +154,7 @@ final class PodWorker {
 
     /** Sets a timer whose task is {@linkplain #guard guarded}. */
     TimingWheel.Timer after(long delayMillis, Runnable task) {
-        return kubelet.context.wheel().after(delayMillis, () -> guard(worker -> task.run()));
+        return node.context.wheel().after(delayMillis, () -> guard(worker -> task.run()));
     }
 
     void abandon(Throwable error) {
@@ -180,7 +180,7 @@ final class PodWorker {
             remove(false);
         }
         try {
-            kubelet.events.warning(pod, why.reason(), why.message());
+            node.events.warning(pod, why.reason(), why.message());
         } catch (RuntimeException | Error e) {
             log.error("Failed to record an event for pod {}/{}", pod.namespace(), pod.name(), e);
         }
@@ -194,7 +194,7 @@ final class PodWorker {
         if (statusInSync) {
             lastWriteObserved = true;
             mismatchSuspected = false;
-        } else if (lastWriteObserved && kubelet.isReported() && !writes.isPending()) {
+        } else if (lastWriteObserved && node.isReported() && !writes.isPending()) {
             correct();
         }
     }
@@ -250,13 +250,13 @@ final class PodWorker {
 
     /** Returns a snapshot of the pod's runtime state. */
     private PodRun now() {
-        return new PodRun(allocation.spec(), phase(), failure, signalExitCode, kubelet.hostAddresses(),
+        return new PodRun(allocation.spec(), phase(), failure, signalExitCode, node.hostAddresses(),
                 containers.haveSandbox() ? allAddresses() : List.of(), accepted, allocation.problem(),
                 containers.now());
     }
 
     private List<String> allAddresses() {
-        return pod.spec().hostNetwork() ? kubelet.hostAddresses() : addresses.withOtherFamily(address);
+        return pod.spec().hostNetwork() ? node.hostAddresses() : addresses.withOtherFamily(address);
     }
 
     private String phase() {
@@ -288,12 +288,12 @@ final class PodWorker {
         }
         reportInvalidAnnotations();
         if (pod.startTimeMillis() == 0 && !pod.spec().hostPorts().isEmpty()
-                && kubelet.hasHostPortConflict(this, pod.spec().hostPorts())) {
+                && node.hasHostPortConflict(this, pod.spec().hostPorts())) {
             reject(PodFailure.PORTS_TAKEN);
             return;
         }
         if (pod.address().isEmpty()) {
-            address = pod.spec().hostNetwork() ? kubelet.hostAddresses().getFirst() : addresses.allocate();
+            address = pod.spec().hostNetwork() ? node.hostAddresses().getFirst() : addresses.allocate();
         } else {
             address = pod.address();
             addresses.reserve(address);
@@ -307,7 +307,7 @@ final class PodWorker {
 
     private void reportInvalidAnnotations() {
         for (String problem : pod.spec().behavior().problems()) {
-            kubelet.events.warning(pod, "InvalidAnnotation", problem);
+            node.events.warning(pod, "InvalidAnnotation", problem);
         }
     }
 
@@ -327,7 +327,7 @@ final class PodWorker {
         containers.close();
         PodFailure rejection = new PodFailure(why.reason(), "Pod was rejected: " + why.message());
         failure = rejection;
-        kubelet.events.warning(pod, why.reason(), why.message());
+        node.events.warning(pod, why.reason(), why.message());
         write(() -> PodStatuses.rejected(pod, rejection));
     }
 
@@ -405,7 +405,7 @@ final class PodWorker {
         if (seconds >= 0) {
             long active = clock().toEpochMilli() - accepted.toEpochMilli();
             setTimer(Math.max(0, seconds * 1_000 - active), () -> {
-                kubelet.events.normal(pod, PodFailure.DEADLINE_EXCEEDED.reason(),
+                node.events.normal(pod, PodFailure.DEADLINE_EXCEEDED.reason(),
                         PodFailure.DEADLINE_EXCEEDED.message());
                 fail(PodFailure.DEADLINE_EXCEEDED);
             });
@@ -414,7 +414,7 @@ final class PodWorker {
 
     /** Evicts the pod as if the node were under memory pressure. */
     void evict() {
-        kubelet.events.warning(pod, PodFailure.EVICTED.reason(), PodFailure.EVICTED.message());
+        node.events.warning(pod, PodFailure.EVICTED.reason(), PodFailure.EVICTED.message());
         fail(PodFailure.EVICTED);
     }
 
@@ -441,7 +441,7 @@ final class PodWorker {
         }
         state = State.STOPPING;
         containers.stop();
-        setTimer(Math.min(kubelet.context.profile().podStopMillis(), pod.graceSeconds() * 1_000), () -> remove(true));
+        setTimer(Math.min(node.context.profile().podStopMillis(), pod.graceSeconds() * 1_000), () -> remove(true));
     }
 
     /** Writes the final status if the containers ran, then deletes the pod. */
@@ -450,7 +450,7 @@ final class PodWorker {
         state = State.REMOVING;
         statusInSync = false;
         if (ran) {
-            signalExitCode = pod.graceSeconds() * 1_000.0 > kubelet.context.profile().podStopMillis()
+            signalExitCode = pod.graceSeconds() * 1_000.0 > node.context.profile().podStopMillis()
                     ? ContainerState.STOPPED
                     : ContainerState.KILLED;
             containers.stopped(signalExitCode);
@@ -507,7 +507,7 @@ final class PodWorker {
     }
 
     private Instant clock() {
-        return kubelet.context.clock().instant();
+        return node.context.clock().instant();
     }
 
     private void setTimer(long delayMillis, @Nullable Runnable task) {

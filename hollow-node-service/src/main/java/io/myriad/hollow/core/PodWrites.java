@@ -54,7 +54,7 @@ final class PodWrites {
     private void send() {
         if (!busy && (next != null || deletes)) {
             busy = true;
-            pod.kubelet().context.podWrites().add(this);
+            pod.node().context.podWrites().add(this);
         }
     }
 
@@ -67,9 +67,9 @@ final class PodWrites {
         next = null;
         try {
             if (current != null) {
-                api().patchPod(pod.kubelet().index, pod.pod(), current.get());
+                api().patchPod(pod.node().index, pod.pod(), current.get());
             } else {
-                api().deletePod(pod.kubelet().index, pod.pod());
+                api().deletePod(pod.node().index, pod.pod());
             }
             return true;
         } catch (RuntimeException | Error e) {
@@ -83,8 +83,8 @@ final class PodWrites {
         }
     }
 
-    private NodeApi api() {
-        return pod.kubelet().context.api();
+    private PodApi api() {
+        return pod.node().context.api();
     }
 
     /** Handles the response to the in-flight write: an HTTP status code, or 0 if there was no response. */
@@ -109,7 +109,7 @@ final class PodWrites {
             send();
         } else {
             next = next == null ? failed : pod::status; // a partial patch might omit the fields of the failed one
-            KubeletContext context = pod.kubelet().context;
+            KubeletContext context = pod.node().context;
             context.wheel().after(context.jittered(RETRY_MILLIS, RETRY_JITTER), () -> {
                 busy = false;
                 send();

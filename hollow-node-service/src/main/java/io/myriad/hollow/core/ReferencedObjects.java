@@ -38,11 +38,11 @@ final class ReferencedObjects {
 
     /** Not a Caffeine cache: an entry that is being read holds the waiting pods and must not be evicted. */
     private final Map<ObjectName, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
-    private final NodeApi api;
+    private final PodApi api;
     private final TimingWheel wheel;
     private boolean warned;
 
-    ReferencedObjects(NodeApi api, TimingWheel wheel) {
+    ReferencedObjects(PodApi api, TimingWheel wheel) {
         this.api = api;
         this.wheel = wheel;
     }

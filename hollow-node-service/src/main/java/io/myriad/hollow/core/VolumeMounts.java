@@ -72,7 +72,7 @@ final class VolumeMounts {
                 if (isListing()) {
                     return Result.UNDECIDED;
                 }
-            } else if (users.stream().noneMatch(user -> user.kubelet().index == pod.kubelet().index)) {
+            } else if (users.stream().noneMatch(user -> user.node().index == pod.node().index)) {
                 waiters.put(pod, new Waiter(claim, retry));
                 return volume == null ? Result.UNDECIDED : conflict(volume, users);
             }

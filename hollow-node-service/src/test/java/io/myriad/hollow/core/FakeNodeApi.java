@@ -18,7 +18,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 
 /** Writes down what kubelets ask for; tests answer. */
-final class FakeNodeApi implements NodeApi {
+final class FakeNodeApi implements NodeApi, PodApi {
     final List<String> calls = new ArrayList<>();
     final List<String> events = new ArrayList<>();
     final List<ObjectNode> podPatches = new ArrayList<>();

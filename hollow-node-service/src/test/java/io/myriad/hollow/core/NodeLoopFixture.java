@@ -15,7 +15,7 @@ abstract class NodeLoopFixture {
     NodeLoop loop = loop(1, 100);
 
     NodeLoop loop(int nodes, long podStartMillis) {
-        return new NodeLoop(profile(podStartMillis, false), nodes, api, () -> START.plusMillis(now), new Random(1),
+        return new NodeLoop(profile(podStartMillis, false), nodes, api, api, () -> START.plusMillis(now), new Random(1),
                 now);
     }
 

@@ -33,7 +33,8 @@ final class TestNode {
         NodeProfile profile = new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, 100, 200, false,
                 "127.0.0.1",
                 10250, List.of());
-        loop = new NodeLoop(profile, 1, api, () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
+        loop = new NodeLoop(profile, 1, api, api,
+                () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
                 new Random(1), now);
         pass(10);
         tell(new NodeInput.Registered(0, 201, true, true, "node-uid", "10.128.0.0/24", new byte[0]));

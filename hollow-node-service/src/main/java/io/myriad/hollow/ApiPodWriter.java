@@ -1,0 +1,173 @@
+package io.myriad.hollow;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.DeleteOptions;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+import io.myriad.control.informer.Informer;
+import io.myriad.control.informer.InformerFactory;
+import io.myriad.control.informer.InformerHandler;
+import io.myriad.control.informer.InformerSpec;
+import io.myriad.control.informer.ObjectKey;
+import io.myriad.hollow.core.CommandOutcomes;
+import io.myriad.hollow.core.EventType;
+import io.myriad.hollow.core.NodeInput;
+import io.myriad.hollow.core.NodeLoop;
+import io.myriad.hollow.core.ObjectName;
+import io.myriad.hollow.core.PodApi;
+import io.myriad.hollow.core.PodCommands;
+import io.myriad.hollow.core.PodView;
+import io.myriad.hollow.core.PodViewReader;
+import io.myriad.hollow.program.ProgramExecutor;
+
+/** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
+final class ApiPodWriter implements PodApi {
+    private static final Logger log = LoggerFactory.getLogger(ApiPodWriter.class);
+
+    private static final GroupVersionResource TRUST_BUNDLES = new GroupVersionResource("certificates.k8s.io", "v1",
+            "clustertrustbundles");
+    /** Maximum number of pod watches that are waiting for their initial list. */
+    private static final int WATCH_CALLS_MAX = 64;
+    /** Maximum number of in-flight reads of objects that pods reference. */
+    private static final int OBJECT_CALLS_MAX = 16;
+    /** Maximum number of in-flight pod events. It is low so that events yield to pod writes on a busy server. */
+    private static final int EVENT_CALLS_MAX = 4;
+    /** The total limit on in-flight requests. */
+    static final int CALLS_MAX = NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX + EVENT_CALLS_MAX;
+    /** Maximum number of queued events. Further ones are dropped, as by a kubelet at its limit. */
+    private static final int EVENTS_WAITING_MAX = 50_000;
+
+    private final NodeClients clients;
+    private final ApiSender sender;
+    private final PodViewReader reader;
+    private final BehaviorFile behavior;
+    private final ProgramExecutor programs;
+    private final CallGate watchCalls;
+    private final CallGate objectCalls;
+    private final CallGate eventCalls;
+    private BiConsumer<String, String> podListener = (namespace, name) -> {};
+
+    ApiPodWriter(NodeClients clients, ApiSender sender, BehaviorFile behavior, ProgramExecutor programs,
+            MeterRegistry registry) {
+        this.clients = clients;
+        this.sender = sender;
+        this.behavior = behavior;
+        this.programs = programs;
+        this.reader = new PodViewReader(behavior.rules());
+        this.watchCalls = sender.gate("watch", WATCH_CALLS_MAX, Integer.MAX_VALUE);
+        this.objectCalls = sender.gate("object", OBJECT_CALLS_MAX, Integer.MAX_VALUE);
+        this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, EVENTS_WAITING_MAX);
+        registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls, CallGate::dropped);
+    }
+
+    /** Sets an additional listener for pod changes, which gets namespace and name. Call it before the loop starts. */
+    void podsSeenBy(BiConsumer<String, String> listener) {
+        podListener = listener;
+    }
+
+    @Override
+    public void watchPods(int node, String name) {
+        if (behavior.stages("Pod").isEmpty()) {
+            watchCalls.call(() -> startPodWatch(node, name));
+        }
+    }
+
+    private CompletableFuture<Void> startPodWatch(int node, String name) {
+        InformerFactory informers = clients.informers(node);
+        Informer<PodView> pods = informers.informer(
+                InformerSpec.<PodView>of(Resources.PODS, object -> reader.read(object.bytes()))
+                        .select(Selection.fields("spec.nodeName=" + name)));
+        pods.addHandler(new InformerHandler<>() {
+            @Override
+            public void added(ObjectKey key, PodView now, boolean initial) {
+                sender.tell(new NodeInput.PodSeen(node, null, now));
+            }
+
+            @Override
+            public void updated(ObjectKey key, PodView before, PodView now) {
+                sender.tell(new NodeInput.PodSeen(node, before, now));
+                podListener.accept(key.namespace(), key.name());
+            }
+
+            @Override
+            public void deleted(ObjectKey key, PodView last) {
+                sender.tell(new NodeInput.PodSeen(node, last, null));
+                podListener.accept(key.namespace(), key.name());
+            }
+        });
+        informers.start();
+        pods.synced().thenRunAsync(() -> sender.tell(new NodeInput.PodsListed(node)), Thread::startVirtualThread);
+        return pods.synced();
+    }
+
+    private static ApiPath path(PodView pod) {
+        return ApiPath.of(Resources.PODS).in(pod.namespace()).named(pod.name());
+    }
+
+    @Override
+    public void patchPod(int node, PodView pod, ObjectNode patch) {
+        sender.send(node, ApiSender.patch(path(pod).sub("status"), patch).withAccept(ApiSender.CHEAPEST),
+                answer -> new NodeInput.PodWritten(node, pod.uid(), answer.code()));
+    }
+
+    @Override
+    public void deletePod(int node, PodView pod) {
+        clients.client(node)
+                .deleteAsync(path(pod), DeleteOptions.ofUid(pod.uid()).withGracePeriodSeconds(0))
+                .whenComplete((done, error) -> sender
+                        .tell(new NodeInput.PodWritten(node, pod.uid(), error == null ? 200 : ApiSender.code(error))));
+    }
+
+    @Override
+    public void readObject(int node, ObjectName object) {
+        ApiPath path = switch (object.kind()) {
+            case CONFIG_MAP -> ApiPath.of(Resources.CONFIG_MAPS).in(object.namespace());
+            case SECRET -> ApiPath.of(Resources.SECRETS).in(object.namespace());
+            case CLAIM -> ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(object.namespace());
+            case TRUST_BUNDLE -> ApiPath.of(TRUST_BUNDLES);
+        };
+        sender.send(node, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()),
+                answer -> NodeInput.ObjectRead
+                        .of(node, object, answer.code(),
+                                answer.response() == null ? MissingNode.getInstance() : answer.response().tree()));
+    }
+
+    @Override
+    public Future<?> runCommands(int node, String namespace, PodCommands commands) {
+        CompletableFuture<CommandOutcomes> run = programs.submit(namespace, slot -> commands.run(slot::checkpoint));
+        run.whenCompleteAsync((ends, error) -> {
+            if (error == null) {
+                sender.tell(new NodeInput.CommandsRun(node, commands.key(), ends, ""));
+            } else if (!(error instanceof CancellationException)) {
+                log.error("Failed to run the commands of a pod in namespace {}", namespace, error);
+                sender.tell(new NodeInput.CommandsRun(node, commands.key(), null, error.toString()));
+            }
+        }, Thread::startVirtualThread); // never on the loop's thread, which could block on its own mailbox
+        return run;
+    }
+
+    @Override
+    public void podEvent(String node, PodView pod, String field, EventType type, String reason, String message) {
+        ObjectNode about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod")
+                .put("namespace", pod.namespace()).put("name", pod.name()).put("uid", pod.uid());
+        if (!field.isEmpty()) {
+            about.put("fieldPath", field);
+        }
+        sender.event(eventCalls, node, pod.namespace(), pod.name(), about, type, reason, message);
+    }
+}

@@ -1,0 +1,147 @@
+package io.myriad.hollow;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.value.Timestamps;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ApiResponse;
+import io.myriad.control.client.PatchType;
+import io.myriad.control.client.Resources;
+import io.myriad.hollow.core.EventType;
+import io.myriad.hollow.core.NodeInput;
+
+/** Sends the simulated kubelets' requests and events, and passes the responses to their loop. Thread-safe. */
+final class ApiSender {
+    private static final Logger log = LoggerFactory.getLogger(ApiSender.class);
+
+    /** The Accept header for responses that are not read. Protobuf needs no conversion on the server. */
+    static final String CHEAPEST = ApiRequest.PROTOBUF + "," + ApiRequest.JSON;
+    /** Limits event messages, which may quote very long pod fields. */
+    private static final int EVENT_MESSAGE_LENGTH_MAX = 4_096;
+
+    private final NodeClients clients;
+    private final InstantSource clock;
+    private final MeterRegistry registry;
+    private final AtomicLong eventNumber;
+    private Consumer<NodeInput> loop = input -> {};
+
+    ApiSender(NodeClients clients, InstantSource clock, MeterRegistry registry) {
+        this.clients = clients;
+        this.clock = clock;
+        this.registry = registry;
+        this.eventNumber = new AtomicLong(clock.millis() * 1_000_000);
+    }
+
+    /** Creates a concurrency limit for one kind of request, with its gauges. */
+    CallGate gate(String kind, int callsMax, int waitingMax) {
+        CallGate gate = new CallGate(callsMax, waitingMax);
+        registry.gauge("hollow_calls", Tags.of("kind", kind), gate, CallGate::calls);
+        registry.gauge("hollow_calls_waiting", Tags.of("kind", kind), gate, CallGate::waiting);
+        return gate;
+    }
+
+    /** Sets the receiver of responses. Call it before the loop starts. */
+    void answerTo(Consumer<NodeInput> newLoop) {
+        loop = newLoop;
+    }
+
+    /** The result of a request: its status code and, on success, the response. */
+    record Answer(int code, @Nullable ApiResponse response) {}
+
+    /** Sends a request, converts its result to a message, and passes that to the loop unless it is null. */
+    void send(int node, CallGate gate, ApiRequest request, Function<Answer, @Nullable NodeInput> told) {
+        gate.call(() -> send(node, request, told));
+    }
+
+    CompletableFuture<ApiResponse> send(int node, ApiRequest request,
+            Function<Answer, @Nullable NodeInput> told) {
+        CompletableFuture<ApiResponse> sent;
+        try {
+            sent = clients.client(node).sendAsync(request);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to send a request", e);
+            sent = CompletableFuture.failedFuture(e);
+        }
+        return sent.handle((response, error) -> {
+            tell(told, new Answer(error == null ? response.code() : code(error), error == null ? response : null));
+            return response;
+        });
+    }
+
+    /** Passes a result to the loop. An unreadable response counts as no response, so that the kubelet retries. */
+    private void tell(Function<Answer, @Nullable NodeInput> told, Answer answer) {
+        NodeInput input;
+        try {
+            input = told.apply(answer);
+        } catch (RuntimeException | Error e) {
+            log.error("Failed to read an answer of the API server", e);
+            input = told.apply(new Answer(0, null));
+        }
+        if (input != null) {
+            loop.accept(input);
+        }
+    }
+
+    static int code(Throwable error) {
+        Throwable cause = error;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof StatusException status ? status.status().code() : 0;
+    }
+
+    static ApiRequest json(String method, ApiPath path, ObjectNode body) {
+        return json(method, path, body.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    static ApiRequest json(String method, ApiPath path, byte[] body) {
+        return ApiRequest.of(method, path.text()).withBody(ApiRequest.JSON, body);
+    }
+
+    static ApiRequest patch(ApiPath path, ObjectNode body) {
+        return ApiRequest.of("PATCH", path.text()).withBody(PatchType.STRATEGIC.mediaType(),
+                body.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Passes a message to the loop. Blocks while its mailbox is full, so the loop's own thread must not call it. */
+    void tell(NodeInput input) {
+        loop.accept(input);
+    }
+
+    /** Records an event from the kubelet of {@code node}. */
+    void event(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
+            String reason, String message) {
+        Instant now = clock.instant();
+        ObjectNode event = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Event");
+        event.putObject("metadata").put("namespace", namespace).put("name",
+                name + "." + Long.toHexString(eventNumber.incrementAndGet()));
+        event.set("involvedObject", about);
+        event.put("reason", reason)
+                .put("message", message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX)))
+                .put("type", type.text);
+        event.putObject("source").put("component", "kubelet").put("host", node);
+        event.put("firstTimestamp", Timestamps.format(now)).put("lastTimestamp", Timestamps.format(now)).put("count", 1)
+                .put("reportingComponent", "kubelet").put("reportingInstance", node);
+        byte[] body = event.toString().getBytes(StandardCharsets.UTF_8);
+        ApiRequest request = json("POST", ApiPath.of(Resources.EVENTS).in(namespace), body).withAccept(CHEAPEST);
+        gate.call(() -> clients.client().sendAsync(request)
+                .exceptionally(error -> null));
+    }
+}
