@@ -279,8 +279,8 @@ public final class Bootstrap {
             case "clusterrolebindings", "rolebindings" -> "subjects";
             default -> "";
         };
-        boolean allowed = existing.path("metadata").path("annotations").path(AUTO_UPDATE).stringValue("")
-                .equals("true");
+        // An object that an earlier version created without the annotation follows its current definition.
+        boolean allowed = autoUpdate(existing, autoUpdate(entry.object, "")).equals("true");
         if (list.isEmpty() || !allowed || existing.has("aggregationRule")) {
             return;
         }
@@ -295,6 +295,10 @@ public final class Bootstrap {
             missing.forEach(target::add);
             updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
         }
+    }
+
+    private static String autoUpdate(ObjectNode object, String otherwise) {
+        return object.path("metadata").path("annotations").path(AUTO_UPDATE).stringValue(otherwise);
     }
 
     /** Runs an update, ignoring a conflict with another API server that makes the same update. */

@@ -108,6 +108,30 @@ class BootstrapTest {
     }
 
     @Test
+    void roleOfAnEarlierVersionGetsNewRulesUnlessItIsProtected(@TempDir Path directory) throws IOException {
+        String line = """
+                {"resource":"clusterroles","object":{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole",\
+                "metadata":{"name":"nodes","annotations":{%s}},"rules":[{"verbs":["%s"]}]}}
+                """;
+        String key = "rbac.authorization.kubernetes.io/autoupdate";
+        String updated = "\"" + key + "\":\"true\"";
+        Path file = Files.writeString(directory.resolve("objects.jsonl"), line.formatted("", "get"));
+        Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
+                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                InstantSource.system());
+        server.run();
+
+        Files.writeString(file, line.formatted(updated, "list"));
+        server.run();
+        objects.get("clusterroles /nodes").withObject("/metadata/annotations").put(key, "false");
+        Files.writeString(file, line.formatted(updated, "delete"));
+        server.run();
+
+        assertThat(objects.get("clusterroles /nodes").path("rules"))
+                .hasToString("[{\"verbs\":[\"get\"]},{\"verbs\":[\"list\"]}]");
+    }
+
+    @Test
     void bringsDataUpToDateWhereTheFileSaysSo(@TempDir Path directory) throws IOException {
         String line = """
                 {"resource":"configmaps",UPDATE"object":{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"cluster-info"},"data":{"kubeconfig":"new"}}}
