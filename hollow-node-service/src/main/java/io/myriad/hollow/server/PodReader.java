@@ -5,20 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.shell.ObjectSource;
+
 /** The API reads that the kubelet server needs. Calls block. Thread-safe. */
-public interface PodReader {
+public interface PodReader extends ObjectSource {
     /** Returns a pod on one of this process's nodes, or null. */
     @Nullable
     ObjectNode pod(String namespace, String name);
 
     /** Returns all pods of a node. */
     List<ObjectNode> pods(String node);
-
-    /** Returns a ConfigMap, or null if it does not exist. */
-    @Nullable
-    ObjectNode configMap(String namespace, String name);
-
-    /** Returns a Secret, or null if it does not exist. */
-    @Nullable
-    ObjectNode secret(String namespace, String name);
 }

@@ -1,0 +1,76 @@
+package io.myriad.hollow.shell;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.hollow.shell.ContainerOutcome.Handler;
+
+/** Selects the parts of a pod's spec that determine what its commands do. */
+public final class PodInputs {
+    /** The lists of containers in a pod's spec, in the order in which they start. */
+    static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
+
+    private static final List<String> POD_FIELDS = List.of("restartPolicy", "shareProcessNamespace", "hostPID",
+            "securityContext");
+    private static final List<String> CONTAINER_FIELDS = List.of("name", "image", "command", "args", "workingDir",
+            "env",
+            "envFrom", "stdin", "tty", "restartPolicy", "securityContext", "terminationMessagePath",
+            "terminationMessagePolicy", "startupProbe", "livenessProbe", "readinessProbe", "lifecycle");
+    /** The name prefix of the service account's volume, whose random suffix differs between pods. */
+    private static final String TOKEN_VOLUME = "kube-api-access-";
+
+    private PodInputs() {}
+
+    /**
+     * Returns the argument for {@link PodInterpreter#shared}: JSON that is equal for the replicas of a workload. Returns
+     * null if the pod has no command, open stdin or exec handler, so that there is nothing to interpret.
+     */
+    public static @Nullable String of(JsonNode pod) {
+        JsonNode spec = pod.path("spec");
+        if (containers(spec).noneMatch(PodInputs::hasCommands)) {
+            return null;
+        }
+        ObjectNode inputs = select(spec, POD_FIELDS);
+        copyVolumes(spec, "volumes", inputs);
+        for (String list : CONTAINER_LISTS) {
+            ArrayNode containers = inputs.putArray(list);
+            for (JsonNode container : spec.path(list)) {
+                ObjectNode selected = select(container, CONTAINER_FIELDS);
+                copyVolumes(container, "volumeMounts", selected);
+                containers.add(selected);
+            }
+        }
+        return inputs.toString();
+    }
+
+    /** Returns the containers of all types in a pod's spec. */
+    static Stream<JsonNode> containers(JsonNode spec) {
+        return CONTAINER_LISTS.stream().flatMap(list -> spec.path(list).valueStream());
+    }
+
+    private static boolean hasCommands(JsonNode container) {
+        return container.has("command") || container.has("args") || container.path("stdin").asBoolean(false)
+                || Stream.of(Handler.values()).anyMatch(handler -> container.at(handler.pointer).has("exec"));
+    }
+
+    private static ObjectNode select(JsonNode object, List<String> fields) {
+        ObjectNode selected = JsonNodeFactory.instance.objectNode();
+        fields.stream().filter(object::has).forEach(field -> selected.set(field, object.get(field)));
+        return selected;
+    }
+
+    private static void copyVolumes(JsonNode from, String field, ObjectNode to) {
+        ArrayNode copies = to.putArray(field);
+        for (JsonNode volume : from.path(field)) {
+            copies.add(volume instanceof ObjectNode object && volume.path("name").asString("").startsWith(TOKEN_VOLUME)
+                    ? object.deepCopy().put("name", TOKEN_VOLUME)
+                    : volume);
+        }
+    }
+}
