@@ -14,7 +14,7 @@ import io.myriad.control.client.Selection;
 import io.myriad.hollow.core.ObjectName;
 import io.myriad.hollow.server.PodReader;
 
-/** Reads pods, ConfigMaps and Secrets from the API server for the kubelet API. */
+/** Reads nodes, pods, ConfigMaps and Secrets from the API server for the kubelet API. */
 record ApiPodReader(ApiClient client) implements PodReader {
     @Override
     public @Nullable ObjectNode pod(String namespace, String name) {
@@ -25,6 +25,11 @@ record ApiPodReader(ApiClient client) implements PodReader {
     public List<ObjectNode> pods(String node) {
         return client.list(ApiPath.of(Resources.PODS), Selection.fields("spec.nodeName=" + node), 0, "").items()
                 .stream().map(ApiObject::content).toList();
+    }
+
+    @Override
+    public @Nullable ObjectNode node(String name) {
+        return client.find(ApiPath.of(Resources.NODES).named(name));
     }
 
     @Override

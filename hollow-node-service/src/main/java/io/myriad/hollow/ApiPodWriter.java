@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -14,6 +15,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
@@ -34,6 +36,7 @@ import io.myriad.hollow.core.PodCommands;
 import io.myriad.hollow.core.PodView;
 import io.myriad.hollow.core.PodViewReader;
 import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.hollow.stats.NodePages;
 
 /** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
 final class ApiPodWriter implements PodApi {
@@ -61,6 +64,7 @@ final class ApiPodWriter implements PodApi {
     private final CallGate objectCalls;
     private final CallGate eventCalls;
     private BiConsumer<String, String> podListener = (namespace, name) -> {};
+    private @Nullable NodePages pages;
 
     ApiPodWriter(NodeClients clients, ApiSender sender, BehaviorFile behavior, ProgramExecutor programs,
             MeterRegistry registry) {
@@ -80,6 +84,11 @@ final class ApiPodWriter implements PodApi {
         podListener = listener;
     }
 
+    /** Sets the statistics that account for pod changes. Call it before the loop starts. */
+    void podsCountedBy(NodePages nodePages) {
+        pages = nodePages;
+    }
+
     @Override
     public void watchPods(int node, String name) {
         if (behavior.stages("Pod").isEmpty()) {
@@ -90,7 +99,7 @@ final class ApiPodWriter implements PodApi {
     private CompletableFuture<Void> startPodWatch(int node, String name) {
         InformerFactory informers = clients.informers(node);
         Informer<PodView> pods = informers.informer(
-                InformerSpec.<PodView>of(Resources.PODS, object -> reader.read(object.bytes()))
+                InformerSpec.<PodView>of(Resources.PODS, object -> read(name, object))
                         .select(Selection.fields("spec.nodeName=" + name)));
         pods.addHandler(new InformerHandler<>() {
             @Override
@@ -107,12 +116,22 @@ final class ApiPodWriter implements PodApi {
             @Override
             public void deleted(ObjectKey key, PodView last) {
                 sender.tell(new NodeInput.PodSeen(node, last, null));
+                if (pages != null) {
+                    pages.podDeleted(name, last.uid());
+                }
                 podListener.accept(key.namespace(), key.name());
             }
         });
         informers.start();
         pods.synced().thenRunAsync(() -> sender.tell(new NodeInput.PodsListed(node)), Thread::startVirtualThread);
         return pods.synced();
+    }
+
+    private PodView read(String node, ApiObject pod) {
+        if (pages != null) {
+            pages.podChanged(node, pod);
+        }
+        return reader.read(pod.bytes());
     }
 
     private static ApiPath path(PodView pod) {

@@ -98,6 +98,7 @@ public final class HollowNodeService implements Service {
                     .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
             podWriter.podsSeenBy(kubelets::podChanged);
+            podWriter.podsCountedBy(kubelets.nodePages());
             server = kubelets;
         }
         sender.answerTo(loop::submit);

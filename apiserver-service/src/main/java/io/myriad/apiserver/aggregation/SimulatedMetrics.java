@@ -101,7 +101,7 @@ public final class SimulatedMetrics {
         ObjectNode metrics = described(node);
         ObjectNode usage = metrics.putObject("usage");
         for (SimulatedUsage one : SimulatedUsage.values()) {
-            usage.put(one.resource(), one.ofNode(pods, clock.instant()).canonical());
+            usage.put(one.resource(), one.ofNode(node, pods, clock.instant()).canonical());
         }
         return metrics;
     }
@@ -113,14 +113,12 @@ public final class SimulatedMetrics {
         }
         ObjectNode metrics = described(pod);
         ArrayNode containers = metrics.putArray("containers");
-        for (JsonNode container : pod.path("spec").path("containers")) {
-            containers.addObject().put("name", container.path("name").asString("")).putObject("usage");
-        }
+        Map<String, ObjectNode> usages = new HashMap<>();
         for (SimulatedUsage one : SimulatedUsage.values()) {
-            List<SimulatedUsage.Share> usage = one.ofContainers(pod);
-            for (int i = 0; i < usage.size(); i++) {
-                ((ObjectNode) containers.get(i).get("usage")).put(one.resource(),
-                        usage.get(i).at(clock.instant()).canonical());
+            for (SimulatedUsage.Share share : one.ofContainers(pod)) {
+                usages.computeIfAbsent(share.container(),
+                        name -> containers.addObject().put("name", name).putObject("usage"))
+                        .put(one.resource(), share.at(clock.instant()).canonical());
             }
         }
         return metrics;

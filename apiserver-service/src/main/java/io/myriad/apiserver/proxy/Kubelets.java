@@ -69,13 +69,16 @@ public final class Kubelets {
     }
 
     /**
-     * Returns the kubelet for {@code nodes/proxy}, where the client chooses the path.
+     * Returns the kubelet for {@code nodes/proxy}, where the client chooses the path. The default port also names the
+     * kubelet of a simulated node, because tools assume it.
      *
      * @throws StatusException 400 for a port other than the kubelet's, or a disallowed address
      */
     public Kubelet proxied(ProxyName requested) {
         Kubelet kubelet = find(requested.name(), true, true);
-        if (!requested.port().isEmpty() && requested.portNumber() != kubelet.backend.address().getPort()) {
+        int port = requested.portNumber();
+        if (!requested.port().isEmpty() && port != kubelet.backend.address().getPort()
+                && !(port == DEFAULT_PORT && new SimulatedPods(lookup).isSimulated(requested.name()))) {
             throw new StatusException(
                     Status.badRequest(
                             "port " + requested.port() + " of node " + requested.name() + " is not its kubelet's"));

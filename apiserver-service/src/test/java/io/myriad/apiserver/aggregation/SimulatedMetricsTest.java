@@ -74,6 +74,21 @@ class SimulatedMetricsTest {
     }
 
     @Test
+    void cpuIsThrottledAtTheLimitAndSidecarsAreListed() {
+        objects.add("pods", json("""
+                {'metadata': {'name': 'limited', 'namespace': 'n',
+                  'annotations': {'myriad.io/cpu': '4', 'myriad.io/container': 'app'}},
+                 'spec': {'nodeName': 'simulated',
+                  'initContainers': [{'name': 'init'},
+                   {'name': 'proxy', 'restartPolicy': 'Always', 'resources': {'requests': {'cpu': '40m'}}}],
+                  'containers': [{'name': 'app', 'resources': {'limits': {'cpu': '100m'}}}]},
+                 'status': {'phase': 'Running'}}"""));
+        assertThat(metrics.get("pods", "n", "limited").path("containers").valueStream()
+                .map(container -> container.path("name").asString() + " " + container.at("/usage/cpu").asString()))
+                .containsExactly("app 100m", "proxy 20m");
+    }
+
+    @Test
     void realPodsHaveNone() {
         assertThat(usage("elsewhere")).isEqualTo("none");
         assertThat(metrics.get("nodes", "", "real")).isNull();

@@ -343,6 +343,7 @@ class KubeletProxyTest {
                  "containers": [{"name": "c", "image": "i", "ports": [{"containerPort": 81}]}]}}""");
 
         for (String target : List.of("/api/v1/nodes/s/proxy/metrics/resource",
+                "/api/v1/nodes/s:10250/proxy/metrics", "/api/v1/nodes/https:s:10250/proxy/metrics/cadvisor",
                 "/api/v1/nodes/s:" + kubelet.getLocalPort() + "/proxy/stats/summary",
                 "/api/v1/namespaces/default/pods/q/log", "/api/v1/namespaces/default/pods/q/proxy/a%20b?c=d")) {
             assertThat(new String(server.client().send("GET", target, Map.of(), null).body(), StandardCharsets.UTF_8))

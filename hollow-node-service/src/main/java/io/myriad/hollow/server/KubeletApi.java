@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -13,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ServerExchange;
-import io.myriad.metrics.MetricsText;
+import io.myriad.hollow.stats.NodePages;
 
 /** Serves the kubelet API for all nodes of this process. Thread-safe. */
 final class KubeletApi {
@@ -37,6 +38,7 @@ final class KubeletApi {
     private final LogFollowers followers;
     private final Sessions sessions;
     private final InstantSource clock;
+    final NodePages nodePages;
 
     KubeletApi(ComponentPages pages, KubeletAuthorizer authorizer, PodReader pods, Predicate<String> nodes,
             ContainerLogs logs, LogFollowers followers, Sessions sessions, InstantSource clock) {
@@ -48,6 +50,7 @@ final class KubeletApi {
         this.followers = followers;
         this.sessions = sessions;
         this.clock = clock;
+        this.nodePages = new NodePages(nodes, clock);
     }
 
     void serve(ServerExchange exchange) {
@@ -65,7 +68,9 @@ final class KubeletApi {
         if (page == null || page.code() == 403) {
             KubeletAuthorizer.require(authorize(exchange, request, path), request);
             page = switch (path[0]) {
-                case "metrics" -> request.method().equals("GET") ? pages.metrics(request.path()) : null;
+                case "metrics" -> request.method().equals("GET") && !isNodePage(exchange)
+                        ? pages.metrics(request.path())
+                        : null;
                 case "healthz" -> pages.find(request);
                 default -> null;
             };
@@ -92,7 +97,23 @@ final class KubeletApi {
      * Whether a request scrapes the metrics of this process, which the same permission allows as on other components.
      */
     private static boolean isScrape(ServerExchange exchange) {
-        return exchange.path().startsWith("/metrics") && exchange.header(NODE_HEADER).isEmpty();
+        return exchange.path().startsWith("/metrics") && target(exchange).isEmpty();
+    }
+
+    /** Whether a request asks for the {@code /metrics} of one node instead of those of this process. */
+    private static boolean isNodePage(ServerExchange exchange) {
+        return exchange.path().equals("/metrics") && !target(exchange).isEmpty();
+    }
+
+    /**
+     * Returns the node that a request is for, or empty. The parameter {@code node} is for scrapers, which cannot set a
+     * header for each target. The API server always sets the header, which takes precedence.
+     */
+    private static String target(ServerExchange exchange) {
+        String node = exchange.header(NODE_HEADER);
+        return node.isEmpty() && (exchange.path().startsWith("/metrics") || exchange.path().startsWith("/stats/"))
+                ? exchange.query().getOrDefault("node", List.of("")).getFirst()
+                : node;
     }
 
     private static RequestRejectedException notFound() {
@@ -105,7 +126,7 @@ final class KubeletApi {
      */
     private ClientAuthorizer.Decision authorize(ServerExchange exchange, ComponentPages.Request request,
             String... path) {
-        String node = exchange.header(NODE_HEADER);
+        String node = target(exchange);
         ClientAuthorizer.Decision decision = authorizer.decide(request, node);
         if (decision != ClientAuthorizer.Decision.NO || !node.isEmpty() || !POD_PATHS.contains(path[0])
                 || path.length < 3) {
@@ -159,9 +180,9 @@ final class KubeletApi {
 
     // ---- nodes
 
-    /** Serves a node-level endpoint. The node is named by the header, not by the path. */
+    /** Serves a node-level endpoint. The path does not name the node. */
     private void node(ServerExchange exchange, String path) {
-        String node = exchange.header(NODE_HEADER);
+        String node = target(exchange);
         if (!nodes.test(node)) {
             throw new RequestRejectedException(node.isEmpty() ? 400 : 404, node.isEmpty()
                     ? "this server has many nodes: name one in the header " + NODE_HEADER
@@ -174,10 +195,14 @@ final class KubeletApi {
                 list.putArray("items").addAll(pods.pods(node));
                 json(exchange, list);
             }
-            case "stats/summary" -> json(exchange, new NodeStats(node, pods.pods(node), clock.instant()).summary());
-            case "metrics/resource" -> exchange.answer(new ComponentPages.Page(200, MetricsText.TYPE,
-                    new NodeStats(node, pods.pods(node), clock.instant()).metrics()));
-            default -> throw notFound();
+            default -> {
+                ObjectNode object = pods.node(node);
+                ComponentPages.Page page = object == null ? null : nodePages.page(path, object, () -> pods.pods(node));
+                if (page == null) {
+                    throw notFound();
+                }
+                exchange.answer(page);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import io.myriad.control.serving.SecurePort;
 import io.myriad.control.serving.Serving;
 import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.hollow.stats.NodePages;
 import io.myriad.process.HeapShare;
 
 /**
@@ -60,6 +61,11 @@ public final class KubeletServer implements AutoCloseable {
     /** Returns the bound port. */
     public int port() {
         return port.port();
+    }
+
+    /** Returns the nodes' statistics, which must be told about the changes of pods. */
+    public NodePages nodePages() {
+        return api.nodePages;
     }
 
     /** Notifies the log followers of a pod that it has changed. Cheap if there are none. Thread-safe. */

@@ -15,4 +15,8 @@ public interface PodReader extends ObjectSource {
 
     /** Returns all pods of a node. */
     List<ObjectNode> pods(String node);
+
+    /** Returns a Node, or null if it does not exist. */
+    @Nullable
+    ObjectNode node(String name);
 }

@@ -142,6 +142,12 @@ final class EmbeddedKubelet implements PodReader, AutoCloseable {
     }
 
     @Override
+    public ObjectNode node(String name) {
+        return JsonMapper.shared().createObjectNode().set("metadata",
+                JsonMapper.shared().createObjectNode().put("name", name));
+    }
+
+    @Override
     public @Nullable ObjectNode configMap(String namespace, String name) {
         return null;
     }

@@ -134,6 +134,8 @@ class KubeletServerTest {
             "get node-1/stats,node-0,/stats/summary,403", "get node-1/metrics,node-1,/metrics,200",
             "get node-1/metrics,node-1,/metrics/resource,200", "get /metrics,,/metrics,200",
             "get /metrics,node-1,/metrics/resource,403", "get node-1/proxy,node-1,/metrics,403",
+            "get node-1/metrics,,/metrics/cadvisor?node=node-1,200", "get node-1/metrics,,/metrics?node=node-0,403",
+            "get node-1/metrics,node-0,/metrics?node=node-1,403", "get node-1/metrics,node-1,/metrics/probes,200",
             "get node-1/healthz,node-1,/healthz,200", "get node-1/proxy,node-1,/healthz/ping,200",
             "other,node-1,/healthz,403", ",,/healthz,401", ",,/livez,200"})
     void authorizesForOneNodeAndSubresource(@Nullable String user, @Nullable String node, String target, int code)
@@ -145,6 +147,13 @@ class KubeletServerTest {
         try (HttpClient client = TestKubelets.client(kubelets.tls(user == null ? null : kubelets.user(user)))) {
             assertThat(client.send(request.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(code);
         }
+    }
+
+    @Test
+    void metricsAreThoseOfTheNamedNodeOrElseOfTheProcess() throws Exception {
+        assertThat(kubelets.get("/metrics?node=node-1").body()).contains("kubelet_node_name{node=\"node-1\"} 1");
+        assertThat(kubelets.get("/metrics").body()).isEqualTo("a 1\n");
+        assertThat(kubelets.get("/metrics?node=other").statusCode()).isEqualTo(404);
     }
 
     @Test

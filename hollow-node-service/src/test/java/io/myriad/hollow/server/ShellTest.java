@@ -43,6 +43,11 @@ class ShellTest {
                 {"name": "about", "mountPath": "/about"}, {"name": "tmp", "mountPath": "/tmp"}]}]}}""");
     static final PodReader OBJECTS = new PodReader() {
         @Override
+        public ObjectNode node(String name) {
+            return null;
+        }
+
+        @Override
         public @Nullable ObjectNode pod(String namespace, String name) {
             return null;
         }

@@ -125,6 +125,12 @@ final class TestKubelets implements PodReader, AutoCloseable {
     }
 
     @Override
+    public ObjectNode node(String name) {
+        return JsonMapper.shared().createObjectNode().set("metadata",
+                JsonMapper.shared().createObjectNode().put("name", name));
+    }
+
+    @Override
     public @Nullable ObjectNode configMap(String namespace, String name) {
         onConfigMap.run();
         return objects.get("ConfigMap/" + name);

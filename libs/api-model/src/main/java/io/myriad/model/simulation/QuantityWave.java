@@ -2,6 +2,8 @@ package io.myriad.model.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
@@ -16,6 +18,11 @@ import io.myriad.api.value.Quantity;
 public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
     private static final String TO = "..";
 
+    /** Returns a constant quantity. */
+    static QuantityWave of(Quantity constant) {
+        return new QuantityWave(constant, constant, 1);
+    }
+
     /**
      * Parses a constant quantity or a wave.
      *
@@ -24,8 +31,7 @@ public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
     public static QuantityWave parse(String text) {
         int to = text.indexOf(TO);
         if (to < 0) {
-            Quantity always = Quantity.parse(text);
-            return new QuantityWave(always, always, 1);
+            return of(Quantity.parse(text));
         }
         int slash = text.indexOf('/', to);
         long millis = slash < 0 ? 0 : Duration.ofNanos(GoDuration.parse(text.substring(slash + 1))).toMillis();
@@ -51,19 +57,58 @@ public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
 
     /** Returns the integral between two times, in the quantity's unit times seconds. */
     public double sum(Instant from, Instant to) {
-        return (sumUntil(to) - sumUntil(from)) / 1e6;
+        return integrate(from, to, millis -> millis * value(millis / 2));
     }
 
-    /** Returns the integral since the epoch, in milli-units times milliseconds. */
-    private double sumUntil(Instant time) {
-        double first = low.milliValue();
-        double rise = high.milliValue() - first;
-        long millis = time.toEpochMilli();
-        double passed = Math.floorMod(millis, periodMillis);
-        double left = Math.min(passed, periodMillis - passed); // distance to the nearer end of the period; the two halves are symmetrical
-        double part = first * left + rise * left * left / periodMillis;
-        double whole = (first + rise / 2) * periodMillis;
-        return Math.floorDiv(millis, periodMillis) * whole + (passed == left ? part : whole - part);
+    /** Returns for how many seconds between two times the quantity exceeds a bound. */
+    double secondsAbove(double bound, Instant from, Instant to) {
+        return integrate(from, to, millis -> millisAbove(bound, millis));
+    }
+
+    /** Returns the integral of the part of the quantity that exceeds a bound. */
+    double sumAbove(double bound, Instant from, Instant to) {
+        return integrate(from, to, millis -> {
+            double above = millisAbove(bound, millis);
+            return above * (value(slope() > 0 ? millis - above / 2 : above / 2) - bound);
+        });
+    }
+
+    /** Returns the change per millisecond in the first half of a period. */
+    private double slope() {
+        return (high.milliValue() / 1e3 - low.milliValue() / 1e3) * 2 / periodMillis;
+    }
+
+    /** Returns the value at a time in the first half of a period. */
+    private double value(double millis) {
+        return low.milliValue() / 1e3 + slope() * millis;
+    }
+
+    /** Returns how long the value exceeds a bound from the start of a period until a time in its first half. */
+    private double millisAbove(double bound, double millis) {
+        if (slope() == 0) {
+            return value(0) > bound ? millis : 0;
+        }
+        double crossing = Math.clamp((bound - value(0)) / slope(), 0, millis);
+        return slope() > 0 ? millis - crossing : crossing;
+    }
+
+    /**
+     * Integrates a function of the quantity over seconds. The two halves of a period are symmetrical.
+     *
+     * @param firstHalf the integral over milliseconds, from the start of a period until a time in its first half
+     */
+    private double integrate(Instant from, Instant to, DoubleUnaryOperator firstHalf) {
+        double whole = 2 * firstHalf.applyAsDouble(periodMillis / 2.0);
+        ToDoubleFunction<Instant> inPeriod = time -> {
+            double passed = Math.floorMod(time.toEpochMilli(), periodMillis);
+            return passed * 2 <= periodMillis
+                    ? firstHalf.applyAsDouble(passed)
+                    : whole - firstHalf.applyAsDouble(periodMillis - passed);
+        };
+        long periods = Math.floorDiv(to.toEpochMilli(), periodMillis)
+                - Math.floorDiv(from.toEpochMilli(), periodMillis);
+        double millis = periods * whole + inPeriod.applyAsDouble(to) - inPeriod.applyAsDouble(from);
+        return Math.rint(millis * 1e6) / 1e9; // to nanoseconds, which removes rounding errors
     }
 
     private static long between(long from, long to, double part) {
