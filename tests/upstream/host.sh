@@ -13,6 +13,7 @@
 #   host.sh metrics-server     makes the image of metrics-server's manifest
 #   host.sh operator           makes the image of the Prometheus operator's manifest, with the program of build.sh
 #   host.sh control-plane      makes the images for `kubeadm init`
+#   host.sh busybox            makes the image busybox:1.35 of this machine's BusyBox, for the pods of `kubelet`
 #   host.sh test-images        makes the images of upstream's conformance tests, and serves the node's images to pods that always pull
 #   host.sh stop               ends everything, and takes away networks, mounts and rules; data stay
 #   host.sh clean              stop, and removes the data
@@ -324,6 +325,19 @@ csi_image() {
   rm -r "$root"
 }
 
+busybox_image() {
+  local root name
+  root=$(mktemp -d)
+  chmod 755 "$root"
+  mkdir "$root"/{bin,etc,root}
+  mkdir -m 1777 "$root/tmp"
+  cp "$(command -v busybox)" "$root/bin"
+  for name in $(busybox --list); do [ "$name" = busybox ] || ln -s busybox "$root/bin/$name"; done
+  printf '%s:x:%s::/:/bin/sh\n' root 0:0 nobody 65534:65534 > "$root/etc/passwd"
+  image "$root" 'docker.io/library/busybox:1.35={"Cmd": ["sh"], "Env": ["PATH=/bin"]}'
+  rm -r "$root"
+}
+
 # The tests expect the messages of BusyBox's shell, and variables with names such as data-1, which BusyBox 1.35 drops. This shell is
 # BusyBox's unless there is such a variable, and then bash.
 busybox_shell() { # busybox_shell FILE
@@ -587,6 +601,7 @@ case $command in
   metrics-server) metrics_server_image ;;
   operator) operator_image ;;
   control-plane) control_plane_images ;;
+  busybox) busybox_image ;;
   test-images) test_images ;;
   # All at once: they have layers in common.
   load) docker save "$@" | runtime images import --platform linux/amd64 - ;;
