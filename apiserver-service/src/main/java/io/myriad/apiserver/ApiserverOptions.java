@@ -190,7 +190,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
     /**
      * @param certificate the front proxy client certificate for extension API servers, or null
      * @param key the key of {@code certificate}, or null
-     * @param simulatedMetrics whether the metrics API is served for simulated pods while no metrics server is available
+     * @param simulatedMetrics whether the metrics APIs are simulated while no other server provides them
      */
     public record Aggregation(@Nullable Path certificate, @Nullable Path key, boolean simulatedMetrics) {}
 }

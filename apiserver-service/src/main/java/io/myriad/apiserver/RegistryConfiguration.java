@@ -21,6 +21,7 @@ import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
+import io.myriad.apiserver.aggregation.SimulatedApis;
 import io.myriad.apiserver.allocation.AddressObjects;
 import io.myriad.apiserver.allocation.PortBitmap;
 import io.myriad.apiserver.allocation.ServiceAllocation;
@@ -152,6 +153,7 @@ final class RegistryConfiguration {
         return apiServices == null
                 ? null
                 : new Aggregator(apiServices.storage(), lookup, writer, new ExtensionReader(servers),
-                        options.aggregation().simulatedMetrics(), clock, metrics);
+                        options.aggregation().simulatedMetrics() ? new SimulatedApis(catalog::state) : null, clock,
+                        metrics);
     }
 }

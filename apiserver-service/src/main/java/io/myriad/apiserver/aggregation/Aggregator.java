@@ -70,22 +70,22 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private final LocalInformer informer;
     private final Semaphore changed = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("aggregator").unstarted(this::run);
-    private final boolean simulatedMetrics;
+    private final @Nullable SimulatedApis simulated;
     private final MeterRegistry registry;
     private final GaugeFamily unavailable;
     private volatile Extensions extensions;
 
     /**
      * @param storage the storage of {@link #API_SERVICES}
-     * @param simulatedMetrics whether {@link SimulatedMetrics} are served while no metrics server is available
+     * @param simulated the metrics APIs to serve while no other server does, or null for none
      * @param registry the registry for aggregator metrics
      */
     public Aggregator(ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer, ExtensionReader reader,
-            boolean simulatedMetrics, InstantSource clock, MeterRegistry registry) {
+            @Nullable SimulatedApis simulated, InstantSource clock, MeterRegistry registry) {
         this.registry = registry;
         this.unavailable = new GaugeFamily(registry, UNAVAILABLE);
-        this.simulatedMetrics = simulatedMetrics;
-        this.extensions = simulatedMetrics ? new Extensions(1, List.of(SimulatedMetrics.EXTENSION)) : Extensions.NONE;
+        this.simulated = simulated;
+        this.extensions = simulated == null ? Extensions.NONE : new Extensions(1, simulated.with(List.of()));
         this.lookup = lookup;
         this.writer = writer;
         this.reader = reader;
@@ -97,6 +97,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     /** Starts the controller in the background. */
     public void start() {
         informer.start();
+        if (simulated != null) {
+            simulated.start(changed::release);
+        }
         thread.start();
     }
 
@@ -125,7 +128,8 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     /** Checks all extension servers. Returns true if no periodic check is needed. */
     private boolean refresh() throws InterruptedException {
         Map<String, Extension> before = new HashMap<>();
-        extensions.all().forEach(extension -> before.put(extension.api().name(), extension));
+        extensions.all().stream().filter(extension -> !extension.isSimulated())
+                .forEach(extension -> before.put(extension.api().name(), extension));
         List<Extension> found = new ArrayList<>();
         Map<ObjectNode, Check> checks = new IdentityHashMap<>();
         Map<Tags, Number> shown = new HashMap<>();
@@ -148,14 +152,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
             checks.put(apiService, check);
         }
         unavailable.set(shown);
-        boolean any = !found.isEmpty();
-        if (simulatedMetrics && found.stream().noneMatch(extension -> extension.available()
-                && extension.api().name().equals(SimulatedMetrics.EXTENSION.api().name()))) {
-            // An unavailable metrics server may be a simulated pod: serve simulated metrics instead.
-            found.removeIf(extension -> extension.api().name().equals(SimulatedMetrics.EXTENSION.api().name()));
-            found.add(SimulatedMetrics.EXTENSION);
-        }
-        Extensions now = new Extensions(extensions.generation() + 1, found);
+        Extensions now = new Extensions(extensions.generation() + 1, simulated == null ? found : simulated.with(found));
         if (!now.all().equals(extensions.all())) {
             extensions = now;
         }
@@ -163,7 +160,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         checks.forEach((apiService, check) -> Isolated.run(log,
                 "update the status of APIService " + apiService.path("metadata").path("name").asString(""),
                 () -> report(apiService, check)));
-        return !any;
+        return found.isEmpty();
     }
 
     /** Checks servers concurrently, so that one that fails or stalls does not affect the others. */
@@ -247,6 +244,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     @Override
     public void close() {
         informer.close();
+        if (simulated != null) {
+            simulated.close();
+        }
         thread.interrupt();
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
-import io.myriad.apiserver.client.Endpoint;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.model.simulation.SimulatedUsage;
@@ -32,9 +30,9 @@ public final class SimulatedMetrics {
     private static final String WINDOW = "15s";
 
     /** The aggregated API that is published while no metrics server is available. */
-    static final Extension EXTENSION = new Extension(
-            new ExtensionApi(GROUP, VERSION, new Endpoint.Service("", "", 0, "", ""), true, 100, 100), true,
-            List.of(resource("nodes", "NodeMetrics", false), resource("pods", "PodMetrics", true)), "");
+    static final Extension EXTENSION = Extension.simulated(GROUP, VERSION, 100,
+            List.of(resource("nodes", "NodeMetrics", false, "get", "list"),
+                    resource("pods", "PodMetrics", true, "get", "list")));
 
     private final ObjectLookup lookup;
     private final InstantSource clock;
@@ -44,15 +42,12 @@ public final class SimulatedMetrics {
         this.clock = clock;
     }
 
-    private static JsonNode resource(String name, String kind, boolean namespaced) {
-        return JsonMapper.shared().readTree("""
-                {"name": "%s", "singularName": "", "namespaced": %s, "kind": "%s", "verbs": ["get", "list"]}"""
-                .formatted(name, namespaced, kind));
-    }
-
-    /** Whether an aggregated API is the simulated metrics API. */
-    public static boolean provides(Extension extension) {
-        return extension.api().equals(EXTENSION.api());
+    /** Returns an entry of an APIResourceList. */
+    static JsonNode resource(String name, String kind, boolean namespaced, String... verbs) {
+        ObjectNode resource = JsonNodeFactory.instance.objectNode().put("name", name).put("singularName", "")
+                .put("namespaced", namespaced).put("kind", kind);
+        List.of(verbs).forEach(resource.putArray("verbs")::add);
+        return resource;
     }
 
     /** Returns the metrics of one object, or null if there are none. */
@@ -81,7 +76,7 @@ public final class SimulatedMetrics {
                 GROUP + "/" + VERSION);
     }
 
-    private static Map<String, String> labels(ObjectNode object) {
+    static Map<String, String> labels(ObjectNode object) {
         Map<String, String> labels = new HashMap<>();
         object.path("metadata").path("labels")
                 .forEachEntry((key, value) -> labels.put(key, value.asString("")));

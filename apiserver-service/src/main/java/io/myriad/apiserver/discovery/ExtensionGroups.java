@@ -43,12 +43,12 @@ final class ExtensionGroups {
 
     private ExtensionGroups() {}
 
-    /** Returns the groups that are served only by extension API servers. */
+    /** Returns the groups that only extension APIs have. Clients warn about empty ones, so simulated ones need resources. */
     static List<Group> of(Extensions extensions, ResourceCatalog.State catalog) {
         Map<String, Group> groups = new LinkedHashMap<>();
         for (Extension extension : extensions.all()) {
             String name = extension.api().group();
-            if (catalog.group(name) == null) {
+            if (catalog.group(name) == null && !(extension.isSimulated() && extension.resources().isEmpty())) {
                 groups.computeIfAbsent(name, any -> new Group(name, new ArrayList<>())).versions.add(extension);
             }
         }

@@ -26,9 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.aggregation.AnnotatedMetrics;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.aggregation.SimulatedApis;
 import io.myriad.apiserver.aggregation.SimulatedMetrics;
 import io.myriad.apiserver.audit.AuditTrail;
 import io.myriad.apiserver.authentication.Authenticator;
@@ -53,6 +55,7 @@ import io.myriad.apiserver.http.endpoint.OpenApiPaths;
 import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
 import io.myriad.apiserver.http.endpoint.ReviewEndpoint;
 import io.myriad.apiserver.http.endpoint.Router;
+import io.myriad.apiserver.http.endpoint.SimulatedMetricsEndpoint;
 import io.myriad.apiserver.http.endpoint.Subresources;
 import io.myriad.apiserver.http.endpoint.Verbosity;
 import io.myriad.apiserver.http.endpoint.VirtualResources;
@@ -225,7 +228,9 @@ public final class ApiServer implements AutoCloseable {
                 new VirtualResources(content.catalog()::state, new ReviewEndpoint(content.reviews(), results),
                         subresources, new ComponentStatuses(content.storeHealthy(), results)),
                 paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(), backends,
-                        new SimulatedMetrics(content.lookup(), clock)));
+                        new SimulatedMetricsEndpoint(new SimulatedMetrics(content.lookup(), clock),
+                                new AnnotatedMetrics(content.lookup(),
+                                        name -> SimulatedApis.described(content.catalog().state(), name), clock))));
         RequestHeaderConfig proxy = access.proxy();
         FrontProxy frontProxy = proxy == null
                 ? null

@@ -19,7 +19,6 @@ import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.ExtensionApi;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.Extensions;
-import io.myriad.apiserver.aggregation.SimulatedMetrics;
 import io.myriad.apiserver.openapi.OpenApi.Document;
 
 /**
@@ -58,7 +57,7 @@ public final class CombinedDocument {
     public Document read(ApiDocuments own, Extensions extensions, boolean protobuf) throws InterruptedException {
         Map<ExtensionApi, Part> now = new TreeMap<>(Comparator.comparing(ExtensionApi::name));
         for (Extension extension : extensions.all()) {
-            Part part = SimulatedMetrics.provides(extension) ? null : part(extension);
+            Part part = extension.isSimulated() ? null : part(extension);
             if (part != null) {
                 now.put(extension.api(), part);
             }

@@ -116,7 +116,7 @@ class ApiServiceLoopsTest {
         add("local.example");
         add("failing.example").withObject("/spec/service").put("name", "bad");
         add("remote.example").withObject("/spec/service").put("name", "missing");
-        try (Aggregator aggregator = new Aggregator(storage, api, api, new ExtensionReader(null), false,
+        try (Aggregator aggregator = new Aggregator(storage, api, api, new ExtensionReader(null), null,
                 InstantSource.system(), new SimpleMeterRegistry())) {
             aggregator.start();
             assertThat(firstWrites(3)).containsExactlyInAnyOrder("Local v1.local.example",

@@ -13,6 +13,7 @@ import java.security.KeyPair;
 import java.security.KeyStore;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -55,7 +56,7 @@ final class GoldenServer implements AutoCloseable {
         return start("10.0.0.0/16");
     }
 
-    static GoldenServer start(String serviceRanges) throws IOException, GeneralSecurityException {
+    static GoldenServer start(String serviceRanges, String... flags) throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("golden");
         CertificateAuthority authority = CertificateAuthority.create("golden-ca", InstantSource.system());
         Pem.writePublic(directory.resolve("ca.crt"), Pem.encode(authority.credential().certificate()));
@@ -74,16 +75,18 @@ final class GoldenServer implements AutoCloseable {
                 directory.resolve("store").toString(), "--listen-client-urls", storeUrl, "--advertise-client-urls",
                 storeUrl, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster",
                 "golden=" + peerUrl, "--management-port", "0");
-        ConfigurableApplicationContext apiserver = ApiserverApplication.start("--etcd-servers", storeUrl,
-                "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(port), "--advertise-address",
-                "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
-                directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",
-                directory.resolve("apiserver.key").toString(), "--client-ca-file",
-                directory.resolve("ca.crt").toString(), "--authorization-mode", "Node,RBAC",
-                "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file",
-                directory.resolve("sa.pub").toString(), "--service-account-signing-key-file",
-                directory.resolve("sa.key").toString(), "--service-cluster-ip-range", serviceRanges,
-                "--allow-privileged", "--management-port", "0");
+        ConfigurableApplicationContext apiserver = ApiserverApplication.start(Stream.concat(Stream.of(flags),
+                Stream.of("--etcd-servers", storeUrl,
+                        "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(port), "--advertise-address",
+                        "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
+                        directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",
+                        directory.resolve("apiserver.key").toString(), "--client-ca-file",
+                        directory.resolve("ca.crt").toString(), "--authorization-mode", "Node,RBAC",
+                        "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file",
+                        directory.resolve("sa.pub").toString(), "--service-account-signing-key-file",
+                        directory.resolve("sa.key").toString(), "--service-cluster-ip-range", serviceRanges,
+                        "--allow-privileged", "--management-port", "0"))
+                .toArray(String[]::new));
         URI url = URI.create("https://127.0.0.1:" + port);
         Credential admin = authority.issueClient("admin", List.of("system:masters"));
         admin.write(directory.resolve("admin.crt"), directory.resolve("admin.key"));

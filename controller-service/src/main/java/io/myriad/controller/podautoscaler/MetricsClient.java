@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,8 @@ final class MetricsClient {
     private static final GroupVersionResource POD_METRICS = new GroupVersionResource("metrics.k8s.io", "v1beta1",
             "pods");
     private static final String CUSTOM = "custom.metrics.k8s.io";
-    private static final String CUSTOM_VERSION = "v1beta2";
+    /** In order of preference. prometheus-adapter registers only the second by default. */
+    private static final List<String> CUSTOM_VERSIONS = List.of("v1beta2", "v1beta1");
     private static final String EXTERNAL = "external.metrics.k8s.io";
     private static final String EXTERNAL_VERSION = "v1beta1";
     private static final long WINDOW_SECONDS = 60;
@@ -51,7 +53,8 @@ final class MetricsClient {
      */
     Map<String, Usage> resource(String namespace, String selector, String resource, String container)
             throws MetricException {
-        JsonNode items = items(ApiPath.of(POD_METRICS).in(namespace), Map.of("labelSelector", selector), "resource");
+        JsonNode items = items(List.of(ApiPath.of(POD_METRICS).in(namespace)), Map.of("labelSelector", selector),
+                "resource");
         Map<String, Usage> usages = new HashMap<>();
         for (JsonNode pod : items) {
             long sum = 0;
@@ -80,7 +83,7 @@ final class MetricsClient {
         Map<String, Usage> usages = new HashMap<>();
         for (JsonNode item : custom(namespace, Resources.PODS.groupResource(), "*", metric, selector, metricSelector)) {
             usages.put(item.path("describedObject").path("name").asString(""), new Usage(value(item), time(item),
-                    Duration.ofSeconds(item.path("windowSeconds").asLong(WINDOW_SECONDS))));
+                    Duration.ofSeconds(item.path("windowSeconds").asLong(item.path("window").asLong(WINDOW_SECONDS)))));
         }
         return usages;
     }
@@ -89,7 +92,7 @@ final class MetricsClient {
     long object(String namespace, JsonNode reference, String metric, String metricSelector) throws MetricException {
         GroupVersionKind kind = GroupVersionKind.of(reference.path("apiVersion").asString(""),
                 reference.path("kind").asString(""));
-        Discovery.ApiResource resource = discovery.known().kind(kind);
+        Discovery.ApiResource resource = discovery.find(kind);
         if (resource == null) {
             throw new MetricException("unable to fetch metrics from custom metrics API: no matches for kind \""
                     + kind.kind() + "\" in version \"" + reference.path("apiVersion").asString("") + "\"");
@@ -102,7 +105,7 @@ final class MetricsClient {
     long external(String namespace, String metric, String metricSelector) throws MetricException {
         GroupVersionResource resource = new GroupVersionResource(EXTERNAL, EXTERNAL_VERSION, metric);
         long sum = 0;
-        for (JsonNode item : items(ApiPath.of(resource).in(namespace), Map.of("labelSelector", metricSelector),
+        for (JsonNode item : items(List.of(ApiPath.of(resource).in(namespace)), Map.of("labelSelector", metricSelector),
                 "external")) {
             long value = value(item);
             sum = value > 0 && sum > Long.MAX_VALUE - value ? Long.MAX_VALUE : sum + value;
@@ -112,23 +115,29 @@ final class MetricsClient {
 
     private JsonNode custom(String namespace, String resource, String name, String metric, String selector,
             String metricSelector) throws MetricException {
-        GroupVersionResource described = new GroupVersionResource(CUSTOM, CUSTOM_VERSION, resource);
         Map<String, String> query = new LinkedHashMap<>();
         query.put("labelSelector", selector);
         query.put("metricLabelSelector", metricSelector);
-        ApiPath path = resource.equals("namespaces")
-                ? ApiPath.of(new GroupVersionResource(CUSTOM, CUSTOM_VERSION, "metrics")).in(namespace).named(metric)
-                : ApiPath.of(described).in(namespace).named(name).sub(metric);
-        return items(path, query, "custom");
+        return items(CUSTOM_VERSIONS.stream()
+                .map(version -> resource.equals("namespaces")
+                        ? ApiPath.of(new GroupVersionResource(CUSTOM, version, "metrics")).in(namespace).named(metric)
+                        : ApiPath.of(new GroupVersionResource(CUSTOM, version, resource)).in(namespace).named(name)
+                                .sub(metric))
+                .toList(), query, "custom");
     }
 
-    private JsonNode items(ApiPath path, Map<String, String> query, String api) throws MetricException {
+    /** @param paths the request's path in each version of the API; the first version that is served is used */
+    private JsonNode items(List<ApiPath> paths, Map<String, String> query, String api) throws MetricException {
+        ApiPath path = paths.getFirst();
         ObjectNode answer;
         try {
             answer = client.send(ApiRequest.of("GET", path.text()).withQuery(ApiRequest.query(query))).tree();
         } catch (StatusException e) {
             boolean absent = e.status().reason() == StatusReason.NOT_FOUND && (e.status().details() == null
                     || e.status().details().name().isEmpty());
+            if (absent && paths.size() > 1) {
+                return items(paths.subList(1, paths.size()), query, api);
+            }
             throw unable(api, !absent
                     ? String.valueOf(e.getMessage())
                     : path.resource().group().equals(CUSTOM)

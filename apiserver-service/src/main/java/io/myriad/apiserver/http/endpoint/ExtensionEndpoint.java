@@ -1,28 +1,21 @@
 package io.myriad.apiserver.http.endpoint;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
-import io.myriad.apiserver.aggregation.SimulatedMetrics;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.apiserver.http.encoding.BufferedBody;
-import io.myriad.apiserver.http.encoding.OutputFormat;
-import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.proxy.ProxiedResponse;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
 import io.myriad.apiserver.proxy.RequestTarget;
@@ -35,10 +28,10 @@ public final class ExtensionEndpoint {
     private final Supplier<Extensions> extensions;
     private final ExtensionServers servers;
     private final ReverseProxy proxy;
-    private final SimulatedMetrics metrics;
+    private final SimulatedMetricsEndpoint metrics;
 
     public ExtensionEndpoint(Supplier<Extensions> extensions, ExtensionServers servers, ReverseProxy proxy,
-            SimulatedMetrics metrics) {
+            SimulatedMetricsEndpoint metrics) {
         this.extensions = extensions;
         this.servers = servers;
         this.proxy = proxy;
@@ -53,8 +46,8 @@ public final class ExtensionEndpoint {
         if (extension == null) {
             return false;
         }
-        if (SimulatedMetrics.provides(extension)) {
-            return info.isResource() && simulated(call, info);
+        if (extension.isSimulated()) {
+            return info.isResource() && metrics.serve(call, info);
         }
         if (!extension.available()) {
             PlainText.respond(call, 503, "service unavailable\n", true);
@@ -68,24 +61,6 @@ public final class ExtensionEndpoint {
         String path = info.path().startsWith(OPENAPI) ? info.path().substring(OPENAPI.length()) : info.path();
         String[] parts = path.split("/");
         return parts.length == 4 && parts[1].equals("apis") ? extensions.get().find(parts[2], parts[3]) : null;
-    }
-
-    private boolean simulated(HttpCall call, RequestInfo info) {
-        if (!info.subresource().isEmpty() || !List.of("nodes", "pods").contains(info.resource())) {
-            return false;
-        }
-        OutputFormat format = OutputFormat.negotiate(call, false, false);
-        ObjectNode answer = switch (info.verb()) {
-            case "list" -> metrics.list(info.resource(), info.namespace(),
-                    LabelSelector.parse(call.query().text("labelSelector")));
-            case "get" -> metrics.get(info.resource(), info.namespace(), info.name());
-            default -> throw ResourceEndpoint.methodNotAllowed();
-        };
-        if (answer == null) {
-            throw new StatusException(Status.notFound(info.resource() + "." + info.group(), info.name()));
-        }
-        BufferedBody.respond(call, 200, ResultWriter.json(answer), format);
-        return true;
     }
 
     private void forward(HttpCall call, RequestInfo info, Extension extension, User user) {
