@@ -2,20 +2,24 @@ package io.myriad.hollow;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.Envelope;
-import io.myriad.control.client.ApiObject;
+import io.myriad.api.codec.ObjectBytes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Informer;
+import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
@@ -23,14 +27,20 @@ import io.myriad.hollow.ApiSender.Answer;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeApi;
 import io.myriad.hollow.core.NodeInput;
-import io.myriad.hollow.core.NodeObjects;
+import io.myriad.hollow.core.NodeStateReader;
+import io.myriad.hollow.core.Shard;
+import io.myriad.model.simulation.SimulatedNodes;
+import io.myriad.process.LogMarkers;
 
 /**
  * Sends the requests for Nodes and Leases, with a concurrency limit for each kind, so that registrations and events
  * never delay lease renewals. Thread-safe.
  */
 final class ApiNodeWriter implements NodeApi {
-    private static final String LEASE_NAMESPACE = "kube-node-lease";
+    private static final Logger log = LoggerFactory.getLogger(ApiNodeWriter.class);
+
+    /** Stands for a kubelet's index in requests that no kubelet sends. */
+    private static final int NO_NODE = -1;
     private static final byte[] VERSION_KEY = "\"resourceVersion\":\"".getBytes(StandardCharsets.US_ASCII);
     /**
      * Maximum number of in-flight registrations and node status updates. After an outage, all nodes must report at
@@ -44,6 +54,8 @@ final class ApiNodeWriter implements NodeApi {
      * matter more.
      */
     private static final int NODE_EVENT_CALLS_MAX = 2;
+    /** Maximum number of queued node events. Further ones are dropped. */
+    private static final int NODE_EVENTS_WAITING_MAX = 250_000;
     /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NODE_CALLS_MAX + LEASE_CALLS_MAX + NODE_EVENT_CALLS_MAX;
     private static final long LEASE_TIMEOUT_MILLIS = 10_000;
@@ -51,8 +63,8 @@ final class ApiNodeWriter implements NodeApi {
 
     private final NodeClients clients;
     private final ApiSender sender;
-    private final ExistingNodes existing;
-    private final BehaviorFile behavior;
+    private final NodeStateReader reader = new NodeStateReader();
+    private final boolean hasNodeStages;
     private final CallGate nodeCalls;
     private final CallGate leaseCalls;
     private final CallGate nodeEventCalls;
@@ -60,128 +72,107 @@ final class ApiNodeWriter implements NodeApi {
     ApiNodeWriter(NodeClients clients, ApiSender sender, BehaviorFile behavior) {
         this.clients = clients;
         this.sender = sender;
-        this.existing = new ExistingNodes(clients.client(), ApiPath.of(Resources.NODES), leases());
-        this.behavior = behavior;
+        this.hasNodeStages = !behavior.stages("Node").isEmpty();
         this.nodeCalls = sender.gate("node", NODE_CALLS_MAX, Integer.MAX_VALUE);
         this.leaseCalls = sender.gate("lease", LEASE_CALLS_MAX, Integer.MAX_VALUE);
-        this.nodeEventCalls = sender.gate("node-event", NODE_EVENT_CALLS_MAX, Integer.MAX_VALUE);
+        this.nodeEventCalls = sender.gate("node-event", NODE_EVENT_CALLS_MAX, NODE_EVENTS_WAITING_MAX);
     }
 
-    /** Whether stages, rather than the simulated kubelets, drive objects of this kind. */
-    private boolean hasStagesFor(String kind) {
-        return !behavior.stages(kind).isEmpty();
+    @Override
+    public boolean hasNodeStages() {
+        return hasNodeStages;
+    }
+
+    @Override
+    public void openNode(int node) {
+        clients.open(node);
+    }
+
+    @Override
+    public void closeNode(int node) {
+        clients.close(node);
     }
 
     // ---- nodes
 
+    /** Also lists the Leases once, which replaces two requests for each node after a restart. */
     @Override
-    public void register(int node, String name, ObjectNode body) {
-        if (hasStagesFor("Node")) { // the first stage may require a node that is not ready
-            body.withObject("status").remove("conditions");
-        }
-        existing.listed().thenRunAsync(() -> {
-            ApiObject known = existing.takeNode(name);
-            if (known == null) {
-                create(node, name, body);
-                return;
+    public void watchNodes(Shard shard) {
+        InformerFactory informers = clients.informers();
+        Informer<NodeInput.NodeSeen> nodes = informers
+                .informer(InformerSpec.of(Resources.NODES, object -> reader.seen(object.bytes(), shard)));
+        nodes.addHandler(new InformerHandler<>() {
+            @Override
+            public void added(ObjectKey key, NodeInput.NodeSeen now, boolean initial) {
+                sender.tell(now);
             }
-            NodeInput registered = takeOver(node, name, body, known.content(), existing.takeLease(name));
-            if (registered != null) {
-                sender.tell(registered);
+
+            @Override
+            public void updated(ObjectKey key, NodeInput.NodeSeen before, NodeInput.NodeSeen now) {
+                sender.tell(now);
             }
-        }, Thread::startVirtualThread).exceptionallyAsync(error -> {
-            sender.tell(registered(node, new Answer(ApiSender.code(error), null), false, NO_LEASE));
-            return null;
+
+            @Override
+            public void deleted(ObjectKey key, NodeInput.NodeSeen last) {
+                sender.tell(new NodeInput.NodeGone(key.name()));
+            }
+        });
+        Informer<byte[]> leases = informers.informer(InformerSpec
+                .<byte[]>of(Resources.LEASES, object -> shard.owns(object.name()) ? message(object.bytes()) : null)
+                .in(SimulatedNodes.LEASE_NAMESPACE));
+        informers.start();
+        CompletableFuture.allOf(nodes.synced(), leases.synced()).thenRunAsync(() -> {
+            informers.stop(leases);
+            Map<String, byte[]> known = new HashMap<>();
+            leases.keys().forEach(key -> known.put(key.name(), Objects.requireNonNullElse(leases.get(key), NO_LEASE)));
+            sender.tell(new NodeInput.NodesListed(known));
         }, Thread::startVirtualThread);
     }
 
-    private void create(int node, String name, ObjectNode body) {
-        sender.send(node, nodeCalls, ApiSender.json("POST", ApiPath.of(Resources.NODES), body), answer -> {
-            if (answer.code() == 409) {
-                readNode(node, name, body);
-                return null;
-            }
-            return registered(node, answer, true, NO_LEASE);
-        });
+    private static ApiPath node(String name) {
+        return ApiPath.of(Resources.NODES).named(name);
     }
 
-    private void readNode(int node, String name, ObjectNode body) {
-        sender.send(node, nodeCalls, ApiRequest.of("GET", ApiPath.of(Resources.NODES).named(name).text()),
-                answer -> answer.response() == null
-                        ? registered(node, answer, false, NO_LEASE)
-                        : takeOver(node, name, body, answer.response().tree(), NO_LEASE));
-    }
-
-    /** Adopts an existing Node. Returns null if a patch must first add its missing label or taint. */
-    private @Nullable NodeInput takeOver(int node, String name, ObjectNode body, ObjectNode known, byte[] lease) {
-        ObjectNode missing = NodeObjects.missing(known, body);
-        if (missing.isEmpty()) {
-            return registered(node, 200, false, NodeObjects.isAsReported(known, body), known, lease);
-        }
-        sender.send(node, nodeCalls, ApiSender.patch(ApiPath.of(Resources.NODES).named(name), missing),
-                patched -> registered(node, patched, false, lease));
-        return null;
-    }
-
-    private static NodeInput registered(int node, Answer answer, boolean created, byte[] lease) {
-        return answer.response() == null
-                ? new NodeInput.Registered(node, answer.code(), created, false, "", "", NO_LEASE)
-                : registered(node, answer.code(), created, created, answer.response().tree(), lease);
-    }
-
-    private static NodeInput registered(int node, int code, boolean created, boolean reported, ObjectNode tree,
-            byte[] lease) {
-        return new NodeInput.Registered(node, code, created, reported, tree.path("metadata").path("uid").asString(""),
-                tree.path("spec").path("podCIDRs").valueStream().map(JsonNode::asString)
-                        .collect(Collectors.joining(",")),
-                lease);
-    }
-
-    /**
-     * Watches all nodes with one informer. For each node it caches only the resource version at which its conditions
-     * differ from the kubelet's, or 0.
-     */
     @Override
-    public void watchNodes(ToIntFunction<String> numbers) {
-        if (hasStagesFor("Node")) {
-            return;
-        }
-        Informer<Long> nodes = clients.informers().informer(InformerSpec.<Long>of(Resources.NODES, object -> {
-            if (numbers.applyAsInt(object.name()) < 0) {
-                return null;
-            }
-            return NodeObjects.hasReportedConditions(object.bytes()) ? 0L : version(object.resourceVersion());
-        }));
-        nodes.addHandler(new InformerHandler<>() {
-            @Override
-            public void added(ObjectKey key, Long differedAt, boolean initial) {
-                updated(key, differedAt, differedAt);
-            }
+    public void createNode(String name, ObjectNode manifest) {
+        register(name, ApiSender.json("POST", ApiPath.of(Resources.NODES), manifest));
+    }
 
-            @Override
-            public void updated(ObjectKey key, Long before, Long differedAt) {
-                if (differedAt != 0) {
-                    sender.tell(new NodeInput.StatusDiffers(numbers.applyAsInt(key.name()), differedAt));
-                }
-            }
-        });
-        clients.informers().start();
+    @Override
+    public void markNode(String name, ObjectNode patch) {
+        register(name, ApiSender.patch(node(name), patch));
+    }
+
+    private void register(String name, ApiRequest request) {
+        sender.send(NO_NODE, nodeCalls, request.withAccept(ApiSender.CHEAPEST),
+                answer -> new NodeInput.Registered(name, logged(answer, "register", name)));
     }
 
     @Override
     public void patchNode(int node, String name, ObjectNode patch) {
-        if (hasStagesFor("Node")) {
-            Thread.startVirtualThread(() -> sender.tell(new NodeInput.StatusWritten(node, 200, 0)));
-            return;
+        sender.send(node, nodeCalls, ApiSender.patch(node(name), patch),
+                answer -> new NodeInput.NodePatched(node, answer.code(), version(resourceVersion(answer))));
+    }
+
+    @Override
+    public void patchStatus(int node, String name, ObjectNode patch) {
+        sender.send(node, nodeCalls, ApiSender.patch(node(name).sub("status"), patch),
+                answer -> new NodeInput.StatusWritten(node, logged(answer, "update the status of", name),
+                        version(resourceVersion(answer))));
+    }
+
+    /** Returns the status code of an answer, and logs it if a retry is unlikely to succeed. */
+    private static int logged(Answer answer, String action, String name) {
+        if (answer.code() == 400 || answer.code() == 403 || answer.code() == 422) {
+            log.warn(LogMarkers.MAY_FLOOD, "Failed to {} node {}: {}", action, name, answer.problem());
         }
-        sender.send(node, nodeCalls, ApiSender.patch(ApiPath.of(Resources.NODES).named(name).sub("status"), patch),
-                answer -> new NodeInput.StatusWritten(node, answer.code(), version(resourceVersion(answer))));
+        return answer.code();
     }
 
     // ---- leases
 
     private static ApiPath leases() {
-        return ApiPath.of(Resources.LEASES).in(LEASE_NAMESPACE);
+        return ApiPath.of(Resources.LEASES).in(SimulatedNodes.LEASE_NAMESPACE);
     }
 
     @Override
@@ -200,18 +191,29 @@ final class ApiNodeWriter implements NodeApi {
         sendLease(node, ApiRequest.of("GET", leases().named(name).text()));
     }
 
+    @Override
+    public void checkLease(String name) {
+        sender.send(NO_NODE, nodeEventCalls,
+                ApiRequest.of("GET", leases().named(name).text()).withAccept(ApiRequest.PROTOBUF),
+                answer -> new NodeInput.LeaseChecked(name, answer.code(), message(answer)));
+    }
+
     private void sendLease(int node, ApiRequest request) {
         sender.send(node, leaseCalls, request.withAccept(ApiRequest.PROTOBUF).withTimeoutMillis(LEASE_TIMEOUT_MILLIS),
                 answer -> new NodeInput.LeaseWritten(node, answer.code(), message(answer)));
     }
 
     private static byte[] message(Answer answer) {
-        if (answer.response() == null) {
-            return NO_LEASE;
-        }
-        byte[] body = answer.response().body();
-        Envelope envelope = Envelope.parse(body);
-        return Arrays.copyOfRange(body, envelope.offset(), envelope.offset() + envelope.length());
+        ApiResponse response = answer.response();
+        return response == null ? NO_LEASE : message(ObjectBytes.of(response.body()));
+    }
+
+    /** Returns a Lease's protobuf message without its envelope; empty if the server has sent JSON. */
+    private static byte[] message(ObjectBytes lease) {
+        return lease.isJson()
+                ? NO_LEASE
+                : Arrays.copyOfRange(lease.bytes(), lease.messageOffset(),
+                        lease.messageOffset() + lease.messageLength());
     }
 
     private static String resourceVersion(Answer answer) {
@@ -243,10 +245,22 @@ final class ApiNodeWriter implements NodeApi {
         return "";
     }
 
+    // ---- events
+
     @Override
-    public void nodeEvent(String node, String uid, String reason, String message) {
-        ObjectNode about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node")
-                .put("name", node).put("uid", uid);
-        sender.event(nodeEventCalls, node, "default", node, about, EventType.NORMAL, reason, message);
+    public void nodeEvent(String node, String uid, EventType type, String reason, String message) {
+        sender.event(nodeEventCalls, node, "default", node, reference(node, uid), type, reason, message);
+    }
+
+    /** The name of the Event is derived from the UID and the reason, so that a second one conflicts. */
+    @Override
+    public void nodeEventOnce(String node, String uid, EventType type, String reason, String message) {
+        sender.namedEvent(nodeEventCalls, node, "default", node + "." + Integer.toHexString((uid + reason).hashCode()),
+                reference(node, uid), type, reason, message);
+    }
+
+    private static ObjectNode reference(String node, String uid) {
+        return JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
+                .put("uid", uid);
     }
 }

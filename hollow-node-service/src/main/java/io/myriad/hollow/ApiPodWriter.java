@@ -1,7 +1,9 @@
 package io.myriad.hollow;
 
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 
@@ -63,6 +65,8 @@ final class ApiPodWriter implements PodApi {
     private final CallGate watchCalls;
     private final CallGate objectCalls;
     private final CallGate eventCalls;
+    /** For each node whose pods are watched, a future that ends the watch when it is completed. */
+    private final Map<Integer, CompletableFuture<Void>> watches = new ConcurrentHashMap<>();
     private BiConsumer<String, String> podListener = (namespace, name) -> {};
     private @Nullable NodePages pages;
 
@@ -92,11 +96,21 @@ final class ApiPodWriter implements PodApi {
     @Override
     public void watchPods(int node, String name) {
         if (behavior.stages("Pod").isEmpty()) {
-            watchCalls.call(() -> startPodWatch(node, name));
+            CompletableFuture<Void> closed = new CompletableFuture<>();
+            watches.put(node, closed);
+            watchCalls.call(() -> closed.isDone() ? closed : startPodWatch(node, name, closed));
         }
     }
 
-    private CompletableFuture<Void> startPodWatch(int node, String name) {
+    @Override
+    public void unwatchPods(int node) {
+        CompletableFuture<Void> closed = watches.remove(node);
+        if (closed != null) {
+            closed.complete(null);
+        }
+    }
+
+    private CompletableFuture<?> startPodWatch(int node, String name, CompletableFuture<Void> closed) {
         InformerFactory informers = clients.informers(node);
         Informer<PodView> pods = informers.informer(
                 InformerSpec.<PodView>of(Resources.PODS, object -> read(name, object))
@@ -124,7 +138,9 @@ final class ApiPodWriter implements PodApi {
         });
         informers.start();
         pods.synced().thenRunAsync(() -> sender.tell(new NodeInput.PodsListed(node)), Thread::startVirtualThread);
-        return pods.synced();
+        // Not on the loop's thread: the informer may be waiting for room in the loop's mailbox.
+        closed.thenRunAsync(() -> informers.stop(pods), Thread::startVirtualThread);
+        return CompletableFuture.anyOf(pods.synced(), closed);
     }
 
     private PodView read(String node, ApiObject pod) {

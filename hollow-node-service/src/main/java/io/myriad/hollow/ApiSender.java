@@ -62,8 +62,8 @@ final class ApiSender {
         loop = newLoop;
     }
 
-    /** The result of a request: its status code and, on success, the response. */
-    record Answer(int code, @Nullable ApiResponse response) {}
+    /** The result of a request: its status code, and the response on success or the error message on failure. */
+    record Answer(int code, @Nullable ApiResponse response, String problem) {}
 
     /** Sends a request, converts its result to a message, and passes that to the loop unless it is null. */
     void send(int node, CallGate gate, ApiRequest request, Function<Answer, @Nullable NodeInput> told) {
@@ -80,7 +80,10 @@ final class ApiSender {
             sent = CompletableFuture.failedFuture(e);
         }
         return sent.handle((response, error) -> {
-            tell(told, new Answer(error == null ? response.code() : code(error), error == null ? response : null));
+            tell(told,
+                    error == null
+                            ? new Answer(response.code(), response, "")
+                            : new Answer(code(error), null, String.valueOf(cause(error).getMessage())));
             return response;
         });
     }
@@ -92,7 +95,7 @@ final class ApiSender {
             input = told.apply(answer);
         } catch (RuntimeException | Error e) {
             log.error("Failed to read an answer of the API server", e);
-            input = told.apply(new Answer(0, null));
+            input = told.apply(new Answer(0, null, e.toString()));
         }
         if (input != null) {
             loop.accept(input);
@@ -100,11 +103,15 @@ final class ApiSender {
     }
 
     static int code(Throwable error) {
+        return cause(error) instanceof StatusException status ? status.status().code() : 0;
+    }
+
+    private static Throwable cause(Throwable error) {
         Throwable cause = error;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return cause instanceof StatusException status ? status.status().code() : 0;
+        return cause;
     }
 
     static ApiRequest json(String method, ApiPath path, ObjectNode body) {
@@ -128,10 +135,17 @@ final class ApiSender {
     /** Records an event from the kubelet of {@code node}. */
     void event(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
             String reason, String message) {
+        namedEvent(gate, node, namespace, name + "." + Long.toHexString(eventNumber.incrementAndGet()), about, type,
+                reason,
+                message);
+    }
+
+    /** Records an event with the given object name. It is dropped if that name is taken. */
+    void namedEvent(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
+            String reason, String message) {
         Instant now = clock.instant();
         ObjectNode event = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Event");
-        event.putObject("metadata").put("namespace", namespace).put("name",
-                name + "." + Long.toHexString(eventNumber.incrementAndGet()));
+        event.putObject("metadata").put("namespace", namespace).put("name", name);
         event.set("involvedObject", about);
         event.put("reason", reason)
                 .put("message", message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX)))

@@ -29,10 +29,10 @@ public final class HollowNodeConfiguration {
         return new HollowNodeService(options, clients, registry, metricsText);
     }
 
-    /** Ready means that all nodes are registered and have a Lease. */
+    /** Ready means that all nodes of this process have been registered and have had their Lease. */
     @Bean
     Readiness nodesHealthIndicator(HollowNodeService service) {
-        return new Readiness(() -> (service.isLive() && service.readyNodes() == service.nodes()
+        return new Readiness(() -> (service.isLive() && service.hasStarted()
                 ? Health.up()
                 : Health.outOfService()).withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes())
                 .build());

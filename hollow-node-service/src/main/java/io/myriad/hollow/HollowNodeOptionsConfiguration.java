@@ -15,6 +15,7 @@ import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.hollow.core.NodeProfile;
+import io.myriad.hollow.core.Shard;
 import io.myriad.hollow.properties.ConnectionProperties;
 import io.myriad.hollow.properties.NodeProperties;
 import io.myriad.starter.flags.PropertyConversion;
@@ -40,7 +41,8 @@ final class HollowNodeOptionsConfiguration {
                     + profile.pods() + " pods each, but --nodes is " + nodes.nodes() + ": use a larger range");
         }
         return new HollowNodeOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
-                connection.separateConnections(), nodes.nodes(), profile, behavior(nodes), serving);
+                connection.separateConnections(), nodes.nodes(), new Shard(nodes.shardIndex(), nodes.shardCount()),
+                profile, behavior(nodes), serving);
     }
 
     private static BehaviorFile behavior(NodeProperties nodes) {

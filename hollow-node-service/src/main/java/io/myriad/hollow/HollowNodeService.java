@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -20,6 +21,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.hollow.core.NodeLoop;
+import io.myriad.hollow.core.NodeRegistration;
 import io.myriad.hollow.core.SimulatedNetwork;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
@@ -56,7 +58,7 @@ public final class HollowNodeService implements Service {
         this.clients = clients;
         this.sender = new ApiSender(clients, Clock.systemUTC(), registry);
         this.podWriter = new ApiPodWriter(clients, sender, options.behavior(), programs, registry);
-        this.loop = new NodeLoop(options.profile(), options.nodes(),
+        this.loop = new NodeLoop(options.profile(), options.shard(), registrations(options),
                 new ApiNodeWriter(clients, sender, options.behavior()), podWriter, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
@@ -64,7 +66,7 @@ public final class HollowNodeService implements Service {
                 ? null
                 : new EventRecorder(clients.client(), EventRecorder.Api.CORE, "kubelet", "", Clock.systemUTC(),
                         registry);
-        this.network = new SimulatedNetwork(options.profile(), options.nodes());
+        this.network = loop.network();
         for (String kind : List.of("Node", "Pod")) {
             List<Stage> stages = options.behavior().stages(kind);
             if (events != null && !stages.isEmpty()) {
@@ -77,6 +79,12 @@ public final class HollowNodeService implements Service {
         registry.gauge("hollow_pods", loop, NodeLoop::pods);
         registry.gauge("hollow_calls", Tags.of("kind", "pod"), loop, NodeLoop::podCalls);
         registry.gauge("hollow_calls_waiting", Tags.of("kind", "pod"), loop, NodeLoop::podsWaiting);
+    }
+
+    private static List<NodeRegistration> registrations(HollowNodeOptions options) {
+        return IntStream.range(0, options.nodes())
+                .mapToObj(index -> new NodeRegistration(options.profile().namePrefix() + index, index, node -> {}))
+                .toList();
     }
 
     private static long millis() {
@@ -94,7 +102,7 @@ public final class HollowNodeService implements Service {
         if (options.serving().port() != 0) {
             ClientAuthorizer authorizer = new ClientAuthorizer(clients.client());
             KubeletServer kubelets = KubeletServer.start(options.serving(), new ComponentPages(
-                    Map.of("nodes", () -> readyNodes() == nodes()), metricsText, authorizer)
+                    Map.of("nodes", this::hasStarted), metricsText, authorizer)
                     .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
             podWriter.podsSeenBy(kubelets::podChanged);
@@ -114,12 +122,17 @@ public final class HollowNodeService implements Service {
     @Override
     public boolean isLive() { return loop.isLive(); }
 
-    /** Returns the number of nodes that are registered and hold a lease. */
+    /** Whether all nodes have been registered and ready at some time since the start. */
+    boolean hasStarted() {
+        return loop.hasStarted();
+    }
+
+    /** Returns the number of nodes whose Lease this process holds, or that are down on purpose. */
     public int readyNodes() {
         return loop.readyNodes();
     }
 
-    /** Returns the configured number of nodes. */
+    /** Returns the number of nodes that this process simulates or is still to register. */
     public int nodes() {
         return loop.nodes();
     }

@@ -57,21 +57,35 @@ final class NodeClients implements AutoCloseable {
         return informers;
     }
 
+    /** Gives a node a connection of its own, if nodes have one each. */
+    void open(int node) {
+        if (separate) {
+            ApiClient made = ApiClient.create(options.withConnections(1), silent);
+            own.put(node, new Own(made, new InformerFactory(made, silent)));
+        }
+    }
+
+    /** Closes a node's own connection, if it has one. Does not block. */
+    void close(int node) {
+        Own one = own.remove(node);
+        if (one != null) {
+            Thread.startVirtualThread(() -> {
+                one.informers.close();
+                one.client.close();
+            });
+        }
+    }
+
     /** Returns the client for a node's requests. */
     ApiClient client(int node) {
-        return separate ? own(node).client : client;
+        Own one = separate ? own.get(node) : null;
+        return one == null ? client : one.client;
     }
 
     /** Returns the informer factory for a node's watches. */
     InformerFactory informers(int node) {
-        return separate ? own(node).informers : informers;
-    }
-
-    private Own own(int node) {
-        return own.computeIfAbsent(node, first -> {
-            ApiClient made = ApiClient.create(options.withConnections(1), silent);
-            return new Own(made, new InformerFactory(made, silent));
-        });
+        Own one = separate ? own.get(node) : null;
+        return one == null ? informers : one.informers;
     }
 
     /** Stops the watches. Requests can still be sent. */

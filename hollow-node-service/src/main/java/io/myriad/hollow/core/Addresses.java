@@ -5,12 +5,12 @@ import java.util.List;
 import io.myriad.api.value.Cidr;
 
 /**
- * Address plan of the simulated network. Each node gets one address from 10.64.0.0/10 and fd00:10:64::/64. Pod IPs come
+ * Address plan of the simulated network. Each node gets one address from 10.64.0.0/11 and fd00:10:64::/64. Pod IPs come
  * from the node's pod CIDRs, which are subnets of the cluster CIDRs if those are configured, otherwise of 10.128.0.0/9
  * and, once that is exhausted, 240.0.0.0/5. Nothing listens on these addresses.
  */
 final class Addresses {
-    private static final Cidr IPV4_NODES = Cidr.parse("10.64.0.0/10");
+    private static final Cidr IPV4_NODES = Cidr.parse("10.64.0.0/11");
     private static final Cidr IPV6_NODES = Cidr.parse("fd00:10:64::/64");
     private static final Cidr PODS = Cidr.parse("10.128.0.0/9");
     private static final Cidr FURTHER_PODS = Cidr.parse("240.0.0.0/5");
@@ -18,9 +18,17 @@ final class Addresses {
     private static final int IPV6_NODE_PREFIX = 64;
     private static final int NODE_BITS_MAX = 21;
 
+    /** The networks of node IPs, one per IP family. */
+    static final List<Cidr> NODE_NETWORKS = List.of(IPV4_NODES, IPV6_NODES);
+
     private Addresses() {}
 
-    /** Returns a node's IP addresses, one for the IP family of each of its pod CIDRs. */
+    /** Returns, for each IP family, the networks that pod CIDRs are taken from, in the order of use. */
+    static List<List<Cidr>> podNetworks(List<Cidr> cluster) {
+        return cluster.isEmpty() ? List.of(List.of(PODS, FURTHER_PODS)) : cluster.stream().map(List::of).toList();
+    }
+
+    /** Returns the IP addresses for an index in the default pool, one for the IP family of each pod CIDR. */
     static List<String> ofNode(int index, List<Cidr> podRanges) {
         return podRanges.stream()
                 .map(range -> (range.isIpv4() ? IPV4_NODES : IPV6_NODES).part(index + 1, range.bits()).address())
@@ -31,7 +39,7 @@ final class Addresses {
      * Returns the mask size of a node's pod CIDR for the given pod capacity. Half of the CIDR stays free, as in real
      * clusters.
      */
-    private static int prefixLength(Cidr cluster, int pods) {
+    static int prefixLength(Cidr cluster, int pods) {
         if (!cluster.isIpv4() && cluster.prefix() <= IPV6_NODE_PREFIX - Byte.SIZE) {
             return IPV6_NODE_PREFIX;
         }
@@ -43,7 +51,12 @@ final class Addresses {
     }
 
     private static int nodesIn(Cidr cluster, int pods) {
-        int bits = prefixLength(cluster, pods) - cluster.prefix();
+        return subnets(cluster, prefixLength(cluster, pods));
+    }
+
+    /** Returns the number of usable subnets with the given prefix length. */
+    static int subnets(Cidr network, int prefix) {
+        int bits = prefix - network.prefix();
         return bits < 0 ? 0 : 1 << Math.min(bits, NODE_BITS_MAX);
     }
 

@@ -1,257 +1,125 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Cidr;
 
 /**
- * A simulated kubelet: registers its Node, renews its Lease, reports its status and runs its pods.
+ * The simulated kubelet of one Node.
  *
  * <pre>
- *   (start) --registered--> write the lease, watch pods, then repeat: renew every quarter of the lease duration,
- *                           report the status at long intervals
+ *   acquire the Lease --> add missing labels and pod CIDRs --> active: report the status, run the pods
  * </pre>
  *
- * <p>If the status of the node or a pod in the API differs from the kubelet's, the kubelet rewrites it: immediately
- * when a watch reports the difference, otherwise at the next lease renewal.
- *
- * <p>An existing Node is adopted with its running pods. A deleted Node is not registered again until the process
- * restarts, as with a real kubelet.
+ * <p>A kubelet ends when its Node is deleted or no longer marked, or when another program acquires its Lease.
  */
 final class Kubelet {
-    private static final long RETRY_MILLIS = 1_000;
-    private static final double RETRY_JITTER = 0.5;
-    /** Number of lease renewals per lease duration. */
-    private static final int RENEWALS_PER_DURATION = 4;
-    private static final double RENEWAL_JITTER = 0.04;
-    /** Lease renewals due within this window are batched, which saves thread wake-ups. */
-    private static final long RENEWALS_TOGETHER_MILLIS = 50;
-    private static final double STATUS_JITTER = 0.1;
-
     final int index;
     final String name;
-    private final NodeApi api;
-    private final KubeletContext context;
+    private final NodeContext context;
+    private final Listener listener;
+    private final NodeLease lease;
+    private final NodeStatusWriter status;
+    private final NodeOutages outages;
     private final NodePods pods;
-    private String uid = "";
-    /** The Lease as last returned by the API server, or empty. */
-    private byte[] lease = {};
-    private boolean leaseKnown;
-    private Instant renewed = Instant.EPOCH;
-    /** Time of the last attempt to write the lease. */
-    private Instant lastLeaseAttempt = Instant.EPOCH;
-    /** The last resource version at which the Node's status differed from the kubelet's. */
-    private long differedAt;
-    /** The resource version of the last status written. */
-    private long reportedAt;
-    /** Whether the node is presumed to be marked NotReady, even if no watch has reported that. */
-    private boolean presumedNotReady;
-    /** Whether a status update is in flight. */
-    private boolean reporting;
-    /** Whether the in-flight status update corrects a difference. */
-    private boolean correctingStatus;
-    private TimingWheel.@Nullable Timer nextReport;
-    private TimingWheel.@Nullable Timer nextRenewal;
-    private boolean watchesPods;
-    private boolean gone;
+    private NodeState state;
+    /** The Node's resources when they last needed no correction. */
+    private NodeResources settled;
+    private NodeResources resources;
     private NodeView view;
+    /** The allocator of pod IPs; null until the kubelet is active. */
+    private @Nullable PodAddresses podAddresses;
+    private TimingWheel.@Nullable Timer patchRetry;
+    private boolean patching;
+    /** The resource version of the Node with its missing labels and pod CIDRs added, or 0. */
+    private long patchedVersion;
+    private boolean lacksAddresses;
+    private boolean createdLease;
 
-    Kubelet(int index, NodeApi api, KubeletContext context) {
+    /** Receives the changes of a kubelet that concern its owner. */
+    interface Listener {
+        /** The kubelet's readiness or its number of pods may have changed. */
+        void changed(Kubelet kubelet);
+
+        /** Another program has acquired the Lease, given as protobuf. The kubelet must be closed. */
+        void leaseLost(Kubelet kubelet, byte[] lease);
+    }
+
+    /** @param knownLease the node's Lease as protobuf; empty if it is missing or unknown */
+    Kubelet(int index, NodeState state, byte[] knownLease, NodeContext context, Listener listener) {
         this.index = index;
-        this.name = context.profile().namePrefix() + index;
+        this.name = state.name();
         this.context = context;
-        this.api = api;
-        this.view = NodeView.of(context.profile(), name, List.of());
-        this.pods = new NodePods(this, context);
+        this.listener = listener;
+        this.state = state;
+        this.settled = state.resources();
+        this.resources = settled;
+        this.view = NodeView.of(state, resources, List.of(), NodeHealth.HEALTHY);
+        this.lease = new NodeLease(this, context, knownLease);
+        this.status = new NodeStatusWriter(this, context);
+        this.outages = new NodeOutages(this, context);
+        this.pods = new NodePods(this, context.pods());
     }
 
-    void start() {
-        api.register(index, name,
-                NodeObjects.node(context.profile(), name, index, context.clock().instant()));
+    /** @param afterLoss whether this kubelet replaces one that has lost the Lease */
+    void start(boolean afterLoss) {
+        context.api().openNode(index);
+        if (afterLoss) {
+            lease.lost();
+        }
+        outages.start(lease.renewTime());
+        refresh();
     }
 
-    void handle(NodeInput input) {
+    /** Ends the simulation without any further write. */
+    void close() {
+        lease.pause();
+        status.close();
+        outages.close();
+        if (patchRetry != null) {
+            patchRetry.cancel();
+        }
+        pods.close();
+        context.network().remove(name);
+        context.api().closeNode(index);
+    }
+
+    /** Handles an update of the Node. */
+    void seen(NodeState now) {
+        boolean replaced = isActive() && NodeStatus.namesThisProcess(context.profile(), state)
+                && !NodeStatus.namesThisProcess(context.profile(), now);
+        state = now;
+        outages.follow();
+        if (replaced) {
+            lease.confirm(); // otherwise two kubelets would overwrite each other's status until the next renewal
+        }
+        refresh();
+    }
+
+    void handle(NodeInput.ForKubelet input) {
         switch (input) {
-            case NodeInput.Registered registered -> registered(registered);
-            case NodeInput.LeaseWritten written -> leaseWritten(written);
-            case NodeInput.StatusWritten written -> statusWritten(written);
-            case NodeInput.StatusDiffers differs -> statusDiffers(differs.version());
+            case NodeInput.LeaseWritten written -> lease.answered(written);
+            case NodeInput.StatusWritten written -> status.answered(written);
+            case NodeInput.NodePatched patched -> patched(patched);
             case NodeInput.ForPods forPods -> pods.handle(forPods);
         }
     }
 
-    /** Resumes registration, renewals and reports after an unexpected error, which may have interrupted any of them. */
+    /** Resumes renewals and reports after an unexpected error, which may have interrupted any of them. */
     void recover() {
-        if (watchesPods) {
-            reporting = false;
-            renewAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
-            reportAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
-        } else {
-            retry(this::start);
-        }
+        patching = false;
+        lease.recover();
+        status.recover();
     }
 
-    boolean isReady() { return !uid.isEmpty() && leaseKnown; }
+    // ---- state
 
-    int pods() {
-        return pods.size();
-    }
-
-    // ---- node and status
-
-    private void registered(NodeInput.Registered registered) {
-        if (registered.uid().isEmpty()) {
-            retry(this::start);
-            return;
-        }
-        uid = registered.uid();
-        lease = registered.lease();
-        List<Cidr> own = context.profile().podRanges(index);
-        List<Cidr> ranges = registered.podRanges().isEmpty()
-                ? own
-                : Stream.of(registered.podRanges().split(",")).map(Cidr::parse).toList();
-        view = NodeView.of(context.profile(), name, Addresses.ofNode(index, ranges));
-        api.nodeEvent(name, uid, "Starting", "Starting kubelet.");
-        writeLease();
-        if (!watchesPods) {
-            pods.start(ranges);
-            watchesPods = true;
-        }
-        if (registered.created()) {
-            api.nodeEvent(name, uid, "NodeReady", "Node " + name + " status is now: NodeReady");
-            reportLater();
-        } else if (registered.reported() && !isStatusStale() && view.addresses().equals(Addresses.ofNode(index, own))) {
-            // A random delay within the interval spreads the status updates of many nodes.
-            reportAfter((long) (context.profile().statusIntervalMillis() * context.random().nextDouble()));
-        } else {
-            report();
-        }
-    }
-
-    private void reportLater() {
-        reportAfter(context.jittered(context.profile().statusIntervalMillis(), STATUS_JITTER));
-    }
-
-    private void reportAfter(long delayMillis) {
-        if (nextReport != null) {
-            nextReport.cancel();
-        }
-        nextReport = context.wheel().after(delayMillis, this::report);
-    }
-
-    private void report() {
-        if (!gone && !reporting) {
-            correctingStatus = isStatusStale();
-            api.patchNode(index, name,
-                    NodeObjects.heartbeat(context.profile(), name, view.addresses(), correctingStatus,
-                            context.clock().instant()));
-            reporting = true;
-            presumedNotReady = false;
-        }
-    }
-
-    private void statusWritten(NodeInput.StatusWritten written) {
-        reporting = false;
-        if (written.code() == 404) {
-            gone = true;
-            return;
-        }
-        if (!isSuccess(written.code())) {
-            presumedNotReady |= correctingStatus;
-            reportAfter(context.jittered(RETRY_MILLIS, RETRY_JITTER));
-            return;
-        }
-        reportedAt = written.version();
-        if (isStatusStale()) {
-            report();
-        } else {
-            reportLater();
-            if (correctingStatus) {
-                pods.compare();
-            }
-        }
-    }
-
-    /** Handles a differing Node status. Stale watch events about a status that was already corrected are ignored. */
-    private void statusDiffers(long version) {
-        differedAt = Math.max(differedAt, version);
-        if (!uid.isEmpty() && isStatusStale()) {
-            report();
-        }
-    }
-
-    private boolean isStatusStale() { return presumedNotReady || differedAt > reportedAt; }
-
-    /**
-     * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
-     * pods as not ready.
-     */
-    boolean isReported() { return !isStatusStale() && !reporting; }
-
-    // ---- lease
-
-    private void writeLease() {
-        Instant now = context.clock().instant();
-        lastLeaseAttempt = now;
-        if (lease.length == 0) {
-            api.createLease(index, NodeObjects.lease(context.profile(), name, uid, now));
-        } else {
-            api.renewLease(index, name, NodeObjects.renewed(lease, now));
-        }
-    }
-
-    private void renewAfter(long delayMillis) {
-        if (nextRenewal != null) {
-            nextRenewal.cancel();
-        }
-        nextRenewal = context.wheel().afterAtLeast(delayMillis, RENEWALS_TOGETHER_MILLIS, this::renew);
-    }
-
-    private void renew() {
-        if (!gone) {
-            writeLease();
-        }
-    }
-
-    private void leaseWritten(NodeInput.LeaseWritten written) {
-        if (isSuccess(written.code())) {
-            boolean first = !leaseKnown;
-            Instant now = context.clock().instant();
-            // A slow response does not count as expiry: status updates from all nodes would keep a slow server
-            // overloaded.
-            boolean hadEnded = !first
-                    && renewed.plusSeconds(context.profile().leaseDurationSeconds()).isBefore(lastLeaseAttempt);
-            long interval = context.profile().leaseDurationSeconds() * 1_000L / RENEWALS_PER_DURATION;
-            boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
-            renewed = now;
-            lease = written.lease();
-            leaseKnown = true;
-            // At startup and after an outage all nodes renew at once. A random interval spreads them out again.
-            long next = first || late
-                    ? (long) (interval * context.random().nextDouble())
-                    : context.jittered(interval, RENEWAL_JITTER);
-            renewAfter(next);
-            pods.review();
-            if (hadEnded) {
-                presumedNotReady = true; // the node watch that would report NotReady may be the last to reconnect
-                report();
-            }
-        } else if (written.code() == 409) {
-            api.readLease(index, name);
-            reportedAt = 0; // the store may have been restored from a backup
-            if (isStatusStale()) {
-                report();
-            }
-        } else {
-            if (written.code() == 404) {
-                lease = written.lease();
-            }
-            retry(this::renew);
-        }
+    NodeState state() {
+        return state;
     }
 
     /** Returns what the kubelet knows of its Node. */
@@ -259,10 +127,199 @@ final class Kubelet {
         return view;
     }
 
-    // ---- errors
+    /** Returns the view for a Node that was read directly, and may be newer than the last one seen. */
+    NodeView view(JsonNode node) {
+        NodeState read = context.reader().read(node);
+        return NodeView.of(read, read.resources().completed(settled, context.profile().capacity()), view.addresses(),
+                health());
+    }
 
-    private void retry(Runnable task) {
-        context.wheel().after(context.jittered(RETRY_MILLIS, RETRY_JITTER), task);
+    /** Returns the status that the kubelet reports, apart from the conditions. */
+    NodeStatus status() {
+        return new NodeStatus(context.profile(), state, resources, view.addresses());
+    }
+
+    NodeHealth health() {
+        return outages.health();
+    }
+
+    /** Whether the node has rebooted and the annotation that asked for it is still to be removed. */
+    boolean hasFinishedReboot() {
+        return outages.hasFinishedReboot();
+    }
+
+    private boolean isActive() { return podAddresses != null; }
+
+    boolean mayWrite() {
+        return isActive() && lease.isConfirmed();
+    }
+
+    /** Whether the kubelet waits for the Lease of another program to expire. */
+    boolean isStandingBy() {
+        return lease.isHeldByOther();
+    }
+
+    /** Whether the kubelet holds its Lease, or is not meant to renew it because of an outage. */
+    boolean isReady() {
+        return lease.isHeld() || outages.isDown() && !isStandingBy();
+    }
+
+    /**
+     * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
+     * pods as not ready.
+     */
+    boolean isReported() { return status.isReported(); }
+
+    int pods() {
+        return pods.size();
+    }
+
+    // ---- reactions to the lease, the status and outages
+
+    /**
+     * @param created whether the Lease is new
+     * @param hadExpired whether it had expired since the previous renewal
+     */
+    void leaseRenewed(boolean created, boolean hadExpired) {
+        if (hadExpired) {
+            status.presumeNotReady();
+        }
+        if (isActive()) {
+            status.flush();
+            pods.review();
+        } else {
+            createdLease |= created;
+            refresh();
+        }
+    }
+
+    void leaseConflicted() {
+        status.forgetVersion();
+    }
+
+    void leaseLost(byte[] current) {
+        listener.leaseLost(this, current);
+    }
+
+    /** Called whenever the Lease is found to be held by another program. */
+    void standBy() {
+        status.rebooted("");
+        context.pods().mounts().podsListed(index);
+        listener.changed(this);
+    }
+
+    void statusCorrected() {
+        pods.compare();
+    }
+
+    void rebooted(String bootId) {
+        status.rebooted(bootId);
+    }
+
+    /** Brings the kubelet in line with the Node as last seen and with its outage. */
+    void refresh() {
+        if (outages.isDown()) {
+            lease.pause();
+        } else {
+            lease.resume();
+        }
+        resources = state.resources().completed(settled, context.profile().capacity());
+        if (resources.equals(state.resources())) {
+            settled = resources;
+        }
+        PodAddresses addresses = podAddresses;
+        if (addresses != null) {
+            update(addresses);
+        } else if (lease.isConfirmed() && isPrepared()) {
+            activate();
+        }
+        listener.changed(this);
+    }
+
+    private void update(PodAddresses addresses) {
+        view = NodeView.of(state, resources, hostAddresses(addresses.ranges()), health());
+        context.network().put(index, view, addresses, outages.isDown());
+        status.compare();
+        status.flush();
+        outages.reportInvalidAnnotations();
+    }
+
+    private List<String> hostAddresses(List<Cidr> ranges) {
+        return context.addresses().ofNode(name, context.registrar().index(name), ranges,
+                state.addresses().internalIps(), view.addresses());
+    }
+
+    // ---- activation
+
+    /** Whether the Node has its labels and pod CIDRs. If not, they are added. */
+    private boolean isPrepared() {
+        boolean hasRanges = !state.addresses().podRanges().isEmpty();
+        if (patching || patchedVersion > 0) {
+            return !patching && hasRanges && state.version() >= patchedVersion;
+        }
+        ObjectNode patch = NodeObjects.missingLabels(state);
+        boolean isCopy = hasRanges && createdLease && !context.registrar().registers(name)
+                && context.addresses().hasSharedRanges(name, state.addresses().podRanges());
+        List<Cidr> ranges = hasRanges && !isCopy
+                ? List.of()
+                : context.addresses().podRangesOfAdopted(name, context.registrar().index(name),
+                        resources.amounts().getOrDefault("pods", 0L));
+        if (!hasRanges && ranges.isEmpty()) {
+            if (!lacksAddresses) {
+                event(EventType.WARNING, "CIDRNotAvailable", "The node cannot be simulated: " + AddressBook.EXHAUSTED);
+            }
+            lacksAddresses = true;
+            return false;
+        }
+        if (!hasRanges) {
+            NodeObjects.setPodRanges(patch, ranges);
+        } else if (!ranges.isEmpty()) {
+            NodeObjects.replacePodRanges(patch, ranges);
+        }
+        if (patch.isEmpty()) {
+            return true;
+        }
+        patch.withObject("metadata").put("uid", state.uid());
+        context.api().patchNode(index, name, patch);
+        patching = true;
+        return false;
+    }
+
+    private void patched(NodeInput.NodePatched answer) {
+        patchedVersion = answer.version();
+        if (isSuccess(answer.code())) {
+            patching = false;
+            refresh();
+            return;
+        }
+        // Usually the node IPAM controller has assigned pod CIDRs first, which the watch shows in the meantime.
+        patchRetry = context.wheel().after(context.retryMillis() / 4, () -> {
+            patching = false;
+            refresh();
+        });
+    }
+
+    private void activate() {
+        PodAddresses addresses = new PodAddresses(state.addresses().podCidrs());
+        podAddresses = addresses;
+        event(EventType.NORMAL, "Starting", "Starting kubelet.");
+        if (createdLease && health().isReady() && state.condition(NodeHealth.READY).equals("True")) {
+            statusEvent("NodeReady");
+        }
+        status.start(createdLease);
+        pods.start(addresses);
+        update(addresses);
+    }
+
+    // ---- events
+
+    void event(EventType type, String reason, String message) {
+        context.api().nodeEvent(name, state.uid(), type, reason, message);
+    }
+
+    /** Records a change of a condition. */
+    void statusEvent(String reason) {
+        event(EventType.NORMAL, reason, "Node " + name + " status is now: " + reason);
     }
 
     static boolean isSuccess(int code) {

@@ -1,21 +1,25 @@
 package io.myriad.hollow.core;
 
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A message to a simulated kubelet: a response or a watch event. Codes are HTTP status codes, or 0 if there was no
+ * A message to the simulated kubelets: a response or a watch event. Codes are HTTP status codes, or 0 if there was no
  * response.
  */
 public sealed interface NodeInput {
-    /** Returns the index of the target node. */
-    int node();
+    /** A message to one kubelet. */
+    sealed interface ForKubelet extends NodeInput {
+        /** Returns the index of the kubelet, which identifies it within this process. */
+        int node();
+    }
 
     /** A message about the pods of a node. */
-    sealed interface ForPods extends NodeInput {}
+    sealed interface ForPods extends ForKubelet {}
 
     /** A pod on the node was added, updated or, if {@code now} is null, deleted. */
     record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements ForPods {}
@@ -24,38 +28,52 @@ public sealed interface NodeInput {
     record PodsListed(int node) implements ForPods {}
 
     /**
-     * The result of registering a Node.
+     * A Node was added or updated.
      *
-     * @param created whether the Node was newly created
-     * @param reported whether its status already equals the kubelet's
-     * @param podRanges its pod CIDRs, separated by commas; empty if it has none
-     * @param lease its current Lease as protobuf; empty if missing or unknown
+     * @param state its state, or null if it belongs to another shard
      */
-    record Registered(int node, int code, boolean created, boolean reported, String uid, String podRanges,
-            byte[] lease)
-            implements
-                NodeInput {}
+    record NodeSeen(String name, NodeAddresses addresses, @Nullable NodeState state) implements NodeInput {}
+
+    /** A Node was deleted. */
+    record NodeGone(String name) implements NodeInput {}
 
     /**
-     * Another client has changed the Node's conditions, so they differ from the kubelet's.
+     * The initial list of Nodes has been delivered.
      *
-     * @param version the Node's resource version with those conditions
+     * @param leases the Leases of this shard's nodes as protobuf, by name
      */
-    record StatusDiffers(int node, long version) implements NodeInput {}
+    record NodesListed(Map<String, byte[]> leases) implements NodeInput {}
+
+    /** The result of creating a Node, or of marking an existing one as simulated. */
+    record Registered(String name, int code) implements NodeInput {}
+
+    /**
+     * The result of reading the Lease of a Node that is not simulated.
+     *
+     * @param lease the Lease as protobuf; empty on failure
+     */
+    record LeaseChecked(String name, int code, byte[] lease) implements NodeInput {}
+
+    /**
+     * The result of patching a Node's metadata and spec.
+     *
+     * @param version the Node's new resource version, or 0 on failure
+     */
+    record NodePatched(int node, int code, long version) implements ForKubelet {}
 
     /**
      * The result of a Node status update.
      *
      * @param version the Node's new resource version, or 0 on failure
      */
-    record StatusWritten(int node, int code, long version) implements NodeInput {}
+    record StatusWritten(int node, int code, long version) implements ForKubelet {}
 
     /**
      * The result of writing or reading the node's Lease.
      *
      * @param lease the current Lease as protobuf; empty on failure
      */
-    record LeaseWritten(int node, int code, byte[] lease) implements NodeInput {}
+    record LeaseWritten(int node, int code, byte[] lease) implements ForKubelet {}
 
     /**
      * The result of reading an object that pods reference.

@@ -23,40 +23,38 @@ public final class NodeLoop {
     /** Maximum number of in-flight pod writes; further ones are queued. */
     public static final int POD_CALLS_MAX = 128;
     private static final int INPUTS_PER_STEP = 4_096;
-    /** Maximum number of nodes that start registering per step, so that the first nodes do not wait for the last. */
-    private static final int STARTS_PER_STEP = 256;
 
     private final ArrayBlockingQueue<NodeInput> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
     private final List<NodeInput> batch = new ArrayList<>(INPUTS_PER_STEP);
     private final NodeApi api;
-    private final NodeProfile profile;
+    private final Shard shard;
     private final TimingWheel wheel;
     private final PodWriteQueue podWrites = new PodWriteQueue(POD_CALLS_MAX);
-    private final Kubelet[] kubelets;
-    private int startedNodes;
-    private volatile int readyNodes;
-    private volatile int pods;
+    private final SimulatedNetwork network;
+    private final Kubelets kubelets;
     private volatile boolean failed;
 
     /**
-     * Creates the kubelets for nodes 0 to {@code nodes} - 1.
+     * Creates the loop.
      *
+     * @param registrations the Nodes to create unless they exist, including those of other shards
      * @param nowMillis the current time on the monotonic clock that is passed to {@link #step}
-     * @param nodes at most {@link NodeProfile#nodesMax}
      */
-    public NodeLoop(NodeProfile profile, int nodes, NodeApi api, PodApi podApi, InstantSource clock,
-            RandomGenerator random,
-            long nowMillis) {
+    public NodeLoop(NodeProfile profile, Shard shard, List<NodeRegistration> registrations, NodeApi api, PodApi podApi,
+            InstantSource clock, RandomGenerator random, long nowMillis) {
         this.api = api;
-        this.profile = profile;
+        this.shard = shard;
         this.wheel = new TimingWheel(nowMillis);
+        this.network = new SimulatedNetwork(profile.kubeletPort());
         ReferencedObjects objects = new ReferencedObjects(podApi, wheel);
         KubeletContext context = new KubeletContext(profile, podApi, wheel, clock, random, objects,
-                new VolumeMounts(nodes, objects, wheel), podWrites, new CommandResults(podApi));
-        this.kubelets = new Kubelet[nodes];
-        for (int i = 0; i < nodes; i++) {
-            kubelets[i] = new Kubelet(i, api, context);
-        }
+                new VolumeMounts(objects, wheel), podWrites, new CommandResults(podApi));
+        this.kubelets = new Kubelets(registrations, shard, context, api, network);
+    }
+
+    /** Returns the nodes that the loop currently simulates. */
+    public SimulatedNetwork network() {
+        return network;
     }
 
     /** Enqueues a message for a kubelet. Blocks while the mailbox is full. Thread-safe. */
@@ -84,13 +82,13 @@ public final class NodeLoop {
     public boolean isLive() { return !failed; }
 
     private void work(LongSupplier millis) {
-        api.watchNodes(name -> profile.number(name, kubelets.length));
+        api.watchNodes(shard);
         while (!Thread.currentThread().isInterrupted()) {
             boolean more = step(millis.getAsLong());
             try {
                 NodeInput input = more ? null : mailbox.poll(TimingWheel.TICK_MILLIS, TimeUnit.MILLISECONDS);
                 if (input != null) {
-                    take(input);
+                    kubelets.handle(input);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -106,47 +104,25 @@ public final class NodeLoop {
      */
     public boolean step(long nowMillis) {
         wheel.advance(nowMillis);
-        int until = Math.min(startedNodes + STARTS_PER_STEP, kubelets.length);
-        while (startedNodes < until) {
-            Kubelet kubelet = kubelets[startedNodes++];
-            try {
-                kubelet.start();
-            } catch (RuntimeException | Error e) {
-                recover(kubelet, e);
-            }
-        }
         batch.clear();
         mailbox.drainTo(batch, INPUTS_PER_STEP);
-        batch.forEach(this::take);
-        return batch.size() == INPUTS_PER_STEP || startedNodes < kubelets.length;
+        batch.forEach(kubelets::handle);
+        return batch.size() == INPUTS_PER_STEP;
     }
 
-    private void take(NodeInput input) {
-        Kubelet kubelet = kubelets[input.node()];
-        boolean wasReady = kubelet.isReady();
-        int hadPods = kubelet.pods();
-        try {
-            kubelet.handle(input);
-        } catch (RuntimeException | Error e) {
-            recover(kubelet, e);
-        }
-        readyNodes += (kubelet.isReady() ? 1 : 0) - (wasReady ? 1 : 0);
-        pods += kubelet.pods() - hadPods;
+    /** Whether all nodes have been registered and ready at some time since the start. Thread-safe. */
+    public boolean hasStarted() {
+        return kubelets.haveStarted();
     }
 
-    private static void recover(Kubelet kubelet, Throwable error) {
-        log.error("Unexpected error in the kubelet of {}", kubelet.name, error);
-        kubelet.recover();
-    }
-
-    /** Returns the number of nodes that are registered and hold a lease. Thread-safe. */
+    /** Returns the number of nodes whose Lease this process holds, or that are down on purpose. Thread-safe. */
     public int readyNodes() {
-        return readyNodes;
+        return kubelets.ready();
     }
 
     /** Returns the number of pods on the nodes. Thread-safe. */
     public int pods() {
-        return pods;
+        return kubelets.pods();
     }
 
     /** Returns the number of in-flight pod writes. Thread-safe. */
@@ -159,8 +135,8 @@ public final class NodeLoop {
         return podWrites.length();
     }
 
-    /** Returns the configured number of nodes. */
+    /** Returns the number of nodes that this process simulates or is still to register. Thread-safe. */
     public int nodes() {
-        return kubelets.length;
+        return kubelets.nodes();
     }
 }

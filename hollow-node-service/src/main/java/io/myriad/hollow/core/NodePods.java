@@ -9,7 +9,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
 
 /** The pods of one simulated node, and the resources of the node that they share. */
@@ -28,10 +27,31 @@ final class NodePods {
         this.events = new PodEvents(context.api(), kubelet.name);
     }
 
-    /** Starts to watch the node's pods, which get their IPs from the given pod CIDRs. */
-    void start(List<Cidr> ranges) {
-        addresses = new PodAddresses(ranges);
+    /** Starts to watch the node's pods, which get their IPs from the given allocator. */
+    void start(PodAddresses allocator) {
+        addresses = allocator;
         context.api().watchPods(index, kubelet.name);
+    }
+
+    /** Forgets all pods without any further write. */
+    void close() {
+        if (addresses != null) {
+            context.api().unwatchPods(index);
+        }
+        context.mounts().podsListed(index);
+        pods.values().forEach(PodWorker::gone);
+        pods.clear();
+    }
+
+    /** Handles a late response to a closed node, on which the pods of other nodes may depend. */
+    static void handleAfterClose(KubeletContext context, NodeInput.ForPods input) {
+        switch (input) {
+            case NodeInput.ObjectRead read -> context.objects().read(read);
+            case NodeInput.CommandsRun run -> context.commands().finished(run);
+            case NodeInput.PodWritten written -> context.podWrites().answered();
+            default -> {
+            }
+        }
     }
 
     void handle(NodeInput.ForPods input) {

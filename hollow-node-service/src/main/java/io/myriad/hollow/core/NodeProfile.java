@@ -1,8 +1,10 @@
 package io.myriad.hollow.core;
 
 import java.util.List;
+import java.util.Map;
 
 import io.myriad.api.value.Cidr;
+import io.myriad.api.value.Quantity;
 
 /**
  * The configuration shared by all simulated nodes.
@@ -26,17 +28,33 @@ public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, in
     /** The kubelet version that the nodes report. */
     static final String KUBELET_VERSION = "v1.37.2";
 
-    /** Returns the index of the named node, or -1 if it is not one of the first {@code nodes} simulated nodes. */
-    int number(String name, int nodes) {
-        if (!name.startsWith(namePrefix)) {
-            return -1;
+    /** The largest pod capacity that a node's pod CIDRs are sized for. */
+    public static final int PODS_MAX = 32_000;
+    private static final String DEFAULT_PREFIX = "node-";
+    private static final Quantity EPHEMERAL_STORAGE = Quantity.of(100L << 30, Quantity.Format.DECIMAL_SI);
+
+    boolean hasDefaultPrefix() {
+        return namePrefix.equals(DEFAULT_PREFIX);
+    }
+
+    /** Identifies the processes that share their nodes, which are those with the same name prefix. */
+    String simulator() {
+        return namePrefix + "*";
+    }
+
+    /** Returns the {@code host:port} of the kubelet API, or empty if there is none. */
+    String kubeletEndpoint() {
+        if (kubeletHost.isEmpty()) {
+            return "";
         }
-        try {
-            int number = Integer.parseInt(name, namePrefix.length(), name.length(), 10);
-            return number >= 0 && number < nodes && name.equals(namePrefix + number) ? number : -1;
-        } catch (NumberFormatException e) {
-            return -1;
-        }
+        return (kubeletHost.contains(":") ? "[" + kubeletHost + "]" : kubeletHost) + ":" + kubeletPort;
+    }
+
+    /** Returns the capacity of a node that names none. */
+    Map<String, Quantity> capacity() {
+        return Map.of("cpu", Quantity.ofMilli(milliCpu, Quantity.Format.DECIMAL_SI),
+                "memory", Quantity.of(memoryBytes / 1024 * 1024, Quantity.Format.BINARY_SI),
+                "pods", Quantity.of(pods, Quantity.Format.DECIMAL_SI), "ephemeral-storage", EPHEMERAL_STORAGE);
     }
 
     /** Returns the maximum number of nodes for which every pod can get a unique IP. */

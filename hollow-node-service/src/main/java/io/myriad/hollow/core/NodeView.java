@@ -11,18 +11,13 @@ import java.util.Map;
  *        {@code cpu}, otherwise whole units
  * @param addresses the node's IP addresses, at most one per family, which host-network pods share
  */
-record NodeView(String name, String os, Map<String, Long> allocatable, Map<String, String> labels, List<Taint> taints,
-        List<String> addresses) {
+public record NodeView(String name, String os, Map<String, Long> allocatable, Map<String, String> labels,
+        List<Taint> taints, List<String> addresses, boolean memoryPressure, boolean diskPressure) {
     /** A taint of the node. The value is empty if it has none. */
-    record Taint(String key, String value, String effect) {}
+    public record Taint(String key, String value, String effect) {}
 
-    static NodeView of(NodeProfile profile, String name, List<String> addresses) {
-        return new NodeView(name, "linux",
-                Map.of("cpu", profile.milliCpu(), "memory", profile.memoryBytes(), "pods", (long) profile.pods(),
-                        "ephemeral-storage", 100L << 30),
-                Map.of("kubernetes.io/arch", "amd64", "kubernetes.io/os", "linux", "kubernetes.io/hostname", name,
-                        "beta.kubernetes.io/arch", "amd64", "beta.kubernetes.io/os", "linux",
-                        "node.kubernetes.io/instance-type", "hollow", "myriad.io/simulated", "true"),
-                List.of(), addresses);
+    static NodeView of(NodeState node, NodeResources resources, List<String> addresses, NodeHealth health) {
+        return new NodeView(node.name(), node.os(), resources.amounts(), node.labels(), node.taints(), addresses,
+                health == NodeHealth.MEMORY_PRESSURE, health == NodeHealth.DISK_PRESSURE);
     }
 }

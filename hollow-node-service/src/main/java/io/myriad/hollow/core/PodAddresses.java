@@ -8,7 +8,7 @@ import io.myriad.api.value.Cidr;
 
 /**
  * Allocates the pod IPs of one node. A pod has the same offset in each of the node's pod CIDRs, so its primary IP
- * determines the secondary one. The first offset is reserved for the bridge and the last for broadcast.
+ * determines the secondary one. The first offset is reserved for the bridge and the last for broadcast. Thread-safe.
  */
 final class PodAddresses {
     /** Limits the usable part of a large pod CIDR. */
@@ -26,10 +26,15 @@ final class PodAddresses {
                 Math::min);
     }
 
+    /** Returns the pod CIDRs. */
+    List<Cidr> ranges() {
+        return ranges;
+    }
+
     /**
      * Allocates an IP round-robin, so that a released IP is reused as late as possible. Returns empty if none is free.
      */
-    String allocate() {
+    synchronized String allocate() {
         for (int i = 0; i < size - 3; i++) {
             int candidate = next;
             next = next + 1 < size - 1 ? next + 1 : 2;
@@ -51,14 +56,14 @@ final class PodAddresses {
     }
 
     /** Marks the IP of an existing pod as allocated. */
-    void reserve(String address) {
+    synchronized void reserve(String address) {
         int offset = offset(address);
         if (offset >= 0) {
             used.set(offset);
         }
     }
 
-    void release(String address) {
+    synchronized void release(String address) {
         int offset = offset(address);
         if (offset >= 0) {
             used.clear(offset);

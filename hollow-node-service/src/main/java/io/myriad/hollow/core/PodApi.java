@@ -15,6 +15,9 @@ public interface PodApi {
      */
     void watchPods(int node, String name);
 
+    /** Ends the watch of a node's pods. */
+    void unwatchPods(int node);
+
     /** Patches a pod's status. Always responds with exactly one {@link NodeInput.PodWritten}. */
     void patchPod(int node, PodView pod, ObjectNode patch);
 

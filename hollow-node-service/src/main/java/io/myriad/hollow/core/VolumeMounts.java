@@ -40,16 +40,22 @@ final class VolumeMounts {
     private final BitSet unlistedNodes = new BitSet();
     private long lastListedMillis;
 
-    VolumeMounts(int nodes, ReferencedObjects objects, TimingWheel wheel) {
+    VolumeMounts(ReferencedObjects objects, TimingWheel wheel) {
         this.objects = objects;
         this.wheel = wheel;
+    }
+
+    /** Makes exclusive mounts wait for the pods of the first nodes, which existed when the process started. */
+    void awaitPods(int nodes) {
         unlistedNodes.set(0, nodes);
     }
 
     /** Records that the node's initial pod list is complete. */
     void podsListed(int node) {
-        unlistedNodes.clear(node);
-        lastListedMillis = wheel.millis();
+        if (unlistedNodes.get(node)) {
+            unlistedNodes.clear(node);
+            lastListedMillis = wheel.millis();
+        }
     }
 
     /**

@@ -15,6 +15,8 @@ import static io.myriad.flags.FlagValues.requireRange;
 public record NodeProperties(
         int nodes,
         String nodeNamePrefix,
+        int shardIndex,
+        int shardCount,
         String cpu,
         String memory,
         int pods,
@@ -28,6 +30,8 @@ public record NodeProperties(
         boolean strictBehavior) {
     public NodeProperties {
         requireAtLeast("--nodes", nodes, 0);
+        requireRange("--shard-count", shardCount, 1, 1_000);
+        requireRange("--shard-index", shardIndex, 0, shardCount - 1);
         requireRange("--pods", pods, 1, 32_000);
         requireRange("--node-lease-duration-seconds", nodeLeaseDurationSeconds, 4, 3_600);
     }

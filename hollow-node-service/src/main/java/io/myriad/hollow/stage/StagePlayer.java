@@ -24,6 +24,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
@@ -32,6 +33,8 @@ import io.myriad.control.client.TransportException;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.events.ObjectReference;
+import io.myriad.control.informer.Index;
+import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
@@ -84,14 +87,17 @@ public final class StagePlayer implements AutoCloseable {
 
     /** Starts watching all objects of the kind. */
     public void start(InformerFactory informers) {
-        informers.informer(InformerSpec.<ObjectNode>of(resource, object -> {
-            ObjectNode content = object.content();
-            return network.has(node(content)) ? content : null;
-        })).addHandler(new InformerHandler<>() {
+        Index<ObjectNode> byNode = new Index<>("node", (key, object) -> List.of(node(object)));
+        Informer<ObjectNode> objects = informers
+                .informer(InformerSpec.<ObjectNode>of(resource, ApiObject::content).indexed(byNode));
+        network.onChange(node -> timer.execute(() -> objects.byIndex(byNode, node).forEach(object -> {
+            JsonNode metadata = object.path("metadata");
+            seen(new ObjectKey(metadata.path("namespace").asString(""), metadata.path("name").asString("")), object);
+        })));
+        objects.addHandler(new InformerHandler<>() {
             @Override
             public void added(ObjectKey key, ObjectNode now, boolean initial) {
-                network.reserve(node(now), address(now));
-                changed(key, now);
+                seen(key, now);
             }
 
             @Override
@@ -107,6 +113,11 @@ public final class StagePlayer implements AutoCloseable {
             }
         });
         informers.start();
+    }
+
+    private void seen(ObjectKey key, ObjectNode object) {
+        network.reserve(node(object), address(object));
+        changed(key, object);
     }
 
     private String node(JsonNode object) {
@@ -132,6 +143,9 @@ public final class StagePlayer implements AutoCloseable {
             return;
         }
         cancel(waiting.remove(key));
+        if (!network.has(node(object)) || network.isDown(node(object))) {
+            return;
+        }
         try {
             Stage stage = stages.next(object);
             if (stage != null) {

@@ -1,21 +1,25 @@
 package io.myriad.hollow.core;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.testing.Encodings;
 
 /** Writes down what kubelets ask for; tests answer. */
 final class FakeNodeApi implements NodeApi, PodApi {
@@ -30,21 +34,76 @@ final class FakeNodeApi implements NodeApi, PodApi {
     String failing = "";
     private static final ObjectType LEASE = Schema.builtin().type("io.k8s.api.coordination.v1.Lease");
 
-    @Override
-    public void register(int node, String name, ObjectNode body) {
-        call("register " + name);
-        bodies.add(body);
+    /** Returns the watch event for a Node. */
+    static NodeInput.NodeSeen seen(ObjectNode node, long version) {
+        ObjectNode stored = node.deepCopy();
+        stored.withObject("metadata").put("uid", "node-uid").put("resourceVersion", Long.toString(version));
+        return new NodeStateReader().seen(Encodings.of(new GroupVersionKind("", "v1", "Node"), stored).protobuf(),
+                Shard.ALL);
+    }
+
+    /** Returns the registrations of the first nodes of the default pool. */
+    static List<NodeRegistration> nodes(int count) {
+        return IntStream.range(0, count).mapToObj(i -> new NodeRegistration("node-" + i, i, node -> {})).toList();
+    }
+
+    /** Returns the manifest with which a node of the default pool is registered. */
+    static ObjectNode manifest(NodeProfile profile, int index) {
+        FakeNodeApi api = new FakeNodeApi();
+        NodeLoop loop = new NodeLoop(profile, Shard.ALL,
+                List.of(new NodeRegistration("node-" + index, index, node -> {})),
+                api, api, () -> Instant.EPOCH, new Random(1), 0);
+        loop.submit(new NodeInput.NodesListed(Map.of()));
+        loop.step(0);
+        return api.bodies.getFirst();
     }
 
     @Override
-    public void watchNodes(ToIntFunction<String> numbers) {
+    public void watchNodes(Shard shard) {
         call("watch nodes");
     }
 
     @Override
+    public boolean hasNodeStages() {
+        return false;
+    }
+
+    @Override
+    public void openNode(int node) {}
+
+    @Override
+    public void closeNode(int node) {}
+
+    @Override
+    public void createNode(String name, ObjectNode manifest) {
+        call("register " + name);
+        bodies.add(manifest);
+    }
+
+    @Override
+    public void markNode(String name, ObjectNode patch) {
+        call("mark " + name);
+    }
+
+    @Override
     public void patchNode(int node, String name, ObjectNode patch) {
+        call("patch " + name);
+    }
+
+    @Override
+    public void patchStatus(int node, String name, ObjectNode patch) {
         call("status " + name);
         bodies.add(patch);
+    }
+
+    @Override
+    public void checkLease(String name) {
+        call("check lease " + name);
+    }
+
+    @Override
+    public void unwatchPods(int node) {
+        call("unwatch " + node);
     }
 
     @Override
@@ -62,9 +121,12 @@ final class FakeNodeApi implements NodeApi, PodApi {
 
     /** A lease of this version as the API has it. */
     static byte[] lease(String version) {
-        return ProtobufWriter.write(JsonReader.read(("""
-                {"metadata": {"resourceVersion": "%s"}, "spec": {"leaseDurationSeconds": 40}}""").formatted(version)
-                .getBytes(StandardCharsets.UTF_8), LEASE).object(), LEASE);
+        return ProtobufWriter.write(JsonReader
+                .read(("""
+                        {"metadata": {"resourceVersion": "%s"}, "spec": {"holderIdentity": "node-0", "leaseDurationSeconds": 40}}""")
+                        .formatted(version)
+                        .getBytes(StandardCharsets.UTF_8), LEASE)
+                .object(), LEASE);
     }
 
     @Override
@@ -101,7 +163,12 @@ final class FakeNodeApi implements NodeApi, PodApi {
     }
 
     @Override
-    public void nodeEvent(String node, String uid, String reason, String message) {
+    public void nodeEventOnce(String node, String uid, EventType type, String reason, String message) {
+        nodeEvent(node, uid, type, reason, message);
+    }
+
+    @Override
+    public void nodeEvent(String node, String uid, EventType type, String reason, String message) {
         events.add(node + " " + reason + ": " + message);
     }
 

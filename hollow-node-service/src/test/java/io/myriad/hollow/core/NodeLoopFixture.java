@@ -2,9 +2,14 @@ package io.myriad.hollow.core;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.value.Cidr;
 
 /** A loop whose time and answers the test decides. */
 abstract class NodeLoopFixture {
@@ -15,7 +20,8 @@ abstract class NodeLoopFixture {
     NodeLoop loop = loop(1, 100);
 
     NodeLoop loop(int nodes, long podStartMillis) {
-        return new NodeLoop(profile(podStartMillis, false), nodes, api, api, () -> START.plusMillis(now), new Random(1),
+        return new NodeLoop(profile(podStartMillis, false), Shard.ALL, FakeNodeApi.nodes(nodes), api, api,
+                () -> START.plusMillis(now), new Random(1),
                 now);
     }
 
@@ -36,10 +42,39 @@ abstract class NodeLoopFixture {
         loop.step(now);
     }
 
-    void registered() {
+    /** Returns the manifest of a node of the default pool. */
+    static ObjectNode manifest(int index) {
+        return FakeNodeApi.manifest(profile(0, false), index);
+    }
+
+    /** Returns node-0 with the given pod CIDRs, separated by commas, and no status. */
+    static ObjectNode withoutStatus(String ranges) {
+        ObjectNode node = manifest(0).without("status");
+        NodeObjects.setPodRanges(node, Stream.of(ranges.split(",")).map(Cidr::parse).toList());
+        return node;
+    }
+
+    /** Starts the kubelets of the given Nodes, which get their Leases. */
+    void exist(ObjectNode... nodes) {
         pass(10);
-        tell(new NodeInput.Registered(0, 201, true, true, "node-uid", "10.128.0.0/24", new byte[0]));
-        tell(new NodeInput.LeaseWritten(0, 201, FakeNodeApi.lease("1")));
+        for (ObjectNode node : nodes) {
+            tell(FakeNodeApi.seen(node, 1));
+        }
+        tell(new NodeInput.NodesListed(Map.of()));
+        for (int i = 0; i < nodes.length; i++) {
+            tell(new NodeInput.LeaseWritten(i, 201, FakeNodeApi.lease("1")));
+        }
+    }
+
+    /** Shows node-0 as the node lifecycle controller marks an unreachable node. */
+    void markedUnknown(long version) {
+        ObjectNode node = manifest(0);
+        node.path("status").path("conditions").forEach(condition -> ((ObjectNode) condition).put("status", "Unknown"));
+        tell(FakeNodeApi.seen(node, version));
+    }
+
+    void registered() {
+        exist(manifest(0));
         api.take();
         api.events.clear();
     }

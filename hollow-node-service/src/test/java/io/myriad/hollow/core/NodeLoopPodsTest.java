@@ -123,8 +123,7 @@ class NodeLoopPodsTest extends NodeLoopFixture {
             "'fd00:1::/64,10.1.0.0/24', 'fd00:1::2,10.1.0.2', 'fd00:10:64::1,10.64.0.1'",
             "fd00:1::/64, fd00:1::2, fd00:10:64::1"})
     void podsAndNodesHaveAnAddressOfEachFamily(String ranges, String ofPod, String ofNode) {
-        pass(10);
-        tell(new NodeInput.Registered(0, 200, false, true, "node-uid", ranges, new byte[0]));
+        exist(withoutStatus(ranges));
         assertThat(api.bodies.getLast().path("status").path("addresses").valueStream()
                 .filter(address -> address.path("type").asString("").equals("InternalIP"))
                 .map(address -> address.path("address").asString())).containsExactly(ofNode.split(","));
@@ -221,7 +220,7 @@ class NodeLoopPodsTest extends NodeLoopFixture {
         running();
         PodView ready = web("", RUNNING.formatted("True"));
         tell(new NodeInput.PodSeen(0, ready, ready));
-        tell(new NodeInput.StatusDiffers(0, 10));
+        markedUnknown(10);
         tell(new NodeInput.PodSeen(0, ready, web("", RUNNING.formatted("False"))));
         assertThat(podCalls()).containsExactly("status node-0");
         tell(new NodeInput.StatusWritten(0, 200, 11));
@@ -265,8 +264,7 @@ class NodeLoopPodsTest extends NodeLoopFixture {
 
     @Test
     void takesOverANodeThatExists() {
-        pass(10);
-        tell(new NodeInput.Registered(0, 200, false, false, "node-uid", "10.200.1.0/24", new byte[0]));
+        exist(withoutStatus("10.200.1.0/24"));
         assertThat(api.take()).contains("status node-0", "watch node-0");
         tell(new NodeInput.PodSeen(0, null, web("", "")));
         pass(200);

@@ -151,7 +151,8 @@ class PodIsolationTest {
 
     @Test
     void anErrorOutsideOfAnyKubeletMakesTheLoopNotLive() {
-        NodeLoop loop = new NodeLoop(NodeLoopFixture.profile(0, false), 1, node.api, node.api, () -> Instant.EPOCH,
+        NodeLoop loop = new NodeLoop(NodeLoopFixture.profile(0, false), Shard.ALL, FakeNodeApi.nodes(1), node.api,
+                node.api, () -> Instant.EPOCH,
                 new Random(1),
                 0);
         assertThat(loop.isLive()).isTrue();

@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 import org.jspecify.annotations.Nullable;
@@ -33,11 +34,12 @@ final class TestNode {
         NodeProfile profile = new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, 100, 200, false,
                 "127.0.0.1",
                 10250, List.of());
-        loop = new NodeLoop(profile, 1, api, api,
+        loop = new NodeLoop(profile, Shard.ALL, FakeNodeApi.nodes(1), api, api,
                 () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
                 new Random(1), now);
         pass(10);
-        tell(new NodeInput.Registered(0, 201, true, true, "node-uid", "10.128.0.0/24", new byte[0]));
+        tell(FakeNodeApi.seen(FakeNodeApi.manifest(profile, 0), 1));
+        tell(new NodeInput.NodesListed(Map.of()));
         tell(new NodeInput.LeaseWritten(0, 201, FakeNodeApi.lease("1")));
         api.events.clear();
     }

@@ -26,10 +26,7 @@ class VolumeMountsTest extends NodeLoopFixture {
     @BeforeEach
     void registerTwoNodes() {
         loop = loop(2, 100);
-        pass(10);
-        for (int node = 0; node < 2; node++) {
-            tell(new NodeInput.Registered(node, 201, true, true, "uid", "10.128." + node + ".0/24", new byte[0]));
-        }
+        exist(manifest(0), manifest(1));
     }
 
     private void listed(int... listed) {

@@ -30,8 +30,7 @@ import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.NodeProfile;
-import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.core.TestNetworks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,8 +86,7 @@ class StagePlayerTest {
                         + spec + "}}").getBytes(StandardCharsets.UTF_8))))
                 .toList();
         return new StagePlayer("Pod", stages, client, events,
-                new SimulatedNetwork(
-                        new NodeProfile("node-", 1, 1, 110, 40, 1, 1, 1, false, "127.0.0.1", 10250, List.of()), 3),
+                TestNetworks.ofDefaultNodes(3),
                 () -> {
                     if (clockFails.getAndSet(false)) {
                         throw new StackOverflowError("on purpose");

@@ -1,0 +1,32 @@
+package io.myriad.hollow.core;
+
+import java.time.Instant;
+
+/**
+ * Dependencies shared by the parts of all simulated kubelets that manage Nodes and Leases.
+ *
+ * @param pods the dependencies of the parts that manage pods
+ */
+record NodeContext(KubeletContext pods, NodeApi api, NodeRegistrar registrar, AddressBook addresses,
+        SimulatedNetwork network, NodeStateReader reader) {
+    NodeProfile profile() {
+        return pods.profile();
+    }
+
+    TimingWheel wheel() {
+        return pods.wheel();
+    }
+
+    Instant now() {
+        return pods.clock().instant();
+    }
+
+    /** Returns the delay before a failed request is retried. */
+    long retryMillis() {
+        return retryMillis(pods);
+    }
+
+    static long retryMillis(KubeletContext context) {
+        return context.jittered(1_000, 0.5);
+    }
+}
