@@ -1,5 +1,6 @@
 """Turns the versions of a pod into the lines of the kubelet recording. `PodStateLines` of hollow-node-service does the same in Java."""
 import json
+import re
 from typing import Any
 
 Json = dict[str, Any]
@@ -7,6 +8,8 @@ Json = dict[str, Any]
 # A kubelet sends only the latest status of a pod, so it may or may not report a state that lasts less than this.
 BRIEF_SECONDS = 4
 DELETED = "deleted"
+# The last container has ended, and the phase follows once the sandbox is stopped. How long that takes depends on the machine's load.
+STOPPING_SANDBOX = re.compile(r"(Pending|Running)(?!.* Running ).* !Ready\(Pod(Failed|Completed)\)")
 
 
 def termination(terminated: Json) -> str:
@@ -52,7 +55,7 @@ def states(versions: list[tuple[float, Json]]) -> list[str]:
             changes.append((at, describe(pod)))
     lines = []
     for (at, state), (until, following) in zip(changes, [*changes[1:], (0.0, DELETED)], strict=True):
-        brief = following != DELETED and until - max(at, 0) < BRIEF_SECONDS
+        brief = following != DELETED and (until - max(at, 0) < BRIEF_SECONDS or STOPPING_SANDBOX.match(state))
         lines.append(f"{'~' if brief else ' '}{round(at):3} {state}")
     return lines
 
