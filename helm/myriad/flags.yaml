@@ -348,6 +348,8 @@ scheduler:
 hollow-nodes:
   - nodes
   - node-name-prefix
+  - shard-count
+  - shard-index
   - cpu
   - memory
   - pods
