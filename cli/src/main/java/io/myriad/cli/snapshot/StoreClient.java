@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.ChannelOption;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
@@ -70,11 +72,13 @@ final class StoreClient implements AutoCloseable {
     static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
             throws IOException, InterruptedException {
         InetSocketAddress address = installation.storeAddress(member);
-        return new StoreClient(member.name(), Grpc.newChannelBuilderForAddress(address.getAddress().getHostAddress(),
+        return new StoreClient(member.name(), NettyChannelBuilder.forAddress(address.getAddress().getHostAddress(),
                 address.getPort(), TlsChannelCredentials.newBuilder()
                         .keyManager(SingleKeyManager.of(CredentialChain.read(pki.certificate(Pki.Identity.STORE_CLIENT),
                                 pki.key(Pki.Identity.STORE_CLIENT))))
                         .trustManager(pki.certificate(Pki.Authority.STORE).toFile()).build())
+                // The command's default allocator is unpooled, and would allocate a direct buffer for each TLS record.
+                .withOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .proxyDetector(target -> null).build());
     }
 

@@ -7,6 +7,12 @@ import java.util.List;
 /** A leaf or branch page under construction; elements are added in key order. */
 final class BoltPage {
 
+    /**
+     * The size up to which leaves are filled. With leaves of a single page, a third of a typical database would be
+     * padding, since few Kubernetes objects fit into a page together. bbolt splits a large leaf when it changes it.
+     */
+    private static final int LEAF_BYTES = 16 * BoltLayout.PAGE_BYTES;
+
     private final int flags;
     private List<Element> elements = new ArrayList<>();
     private int bytes = BoltLayout.PAGE_HEADER_BYTES;
@@ -40,9 +46,10 @@ final class BoltPage {
         return elements.getFirst().key;
     }
 
-    /** Whether the page can take another element without needing an overflow page. */
+    /** Whether the page can take another element. Only leaves may continue on overflow pages for that. */
     boolean hasRoomFor(Element element) {
-        return bytes + element.bytes() <= BoltLayout.PAGE_BYTES && elements.size() < BoltLayout.MAX_COUNT;
+        int limit = flags == BoltLayout.LEAF ? LEAF_BYTES : BoltLayout.PAGE_BYTES;
+        return bytes + element.bytes() <= limit && elements.size() < BoltLayout.MAX_COUNT;
     }
 
     void add(Element element) {

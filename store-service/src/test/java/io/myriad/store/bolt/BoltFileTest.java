@@ -99,9 +99,17 @@ final class BoltFileTest {
     void anyNumberOfEntriesMakesATree() throws Exception {
         for (int count = 0; count < 100; count += 1 + random.nextInt(4)) {
             SortedMap<String, SortedMap<byte[], byte[]>> buckets = new TreeMap<>();
-            buckets.put("b", entries(count, 700, 1500));
+            buckets.put("b", entries(count, 700, 30_000));
             assertReads(write(buckets), buckets);
         }
+    }
+
+    @Test
+    void entriesOfTheSizeOfPodsLeaveLittlePadding() throws Exception {
+        SortedMap<byte[], byte[]> entries = entries(1000, 20, 6000);
+        long data = entries.values().stream().mapToLong(value -> value.length).sum();
+        assertThat(Files.size(write(new TreeMap<>(Map.of("b", entries))))).as("seed %d", seed)
+                .isLessThan(data * 11 / 10);
     }
 
     @Test

@@ -27,8 +27,8 @@ import io.myriad.store.wire.WireMessage;
  */
 final class SnapshotStream {
 
-    /** The chunk size, as in etcd. */
-    private static final int CHUNK_BYTES = 32 << 10;
+    /** Eight times etcd's chunk size, because each message costs the sender and the client a thread wake-up. */
+    private static final int CHUNK_BYTES = 256 << 10;
     private static final byte[] STORAGE_VERSION = Versions.STORAGE
             .getBytes(StandardCharsets.UTF_8);
     private static final Logger log = LoggerFactory.getLogger(SnapshotStream.class);
